@@ -20,6 +20,8 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -246,47 +248,56 @@ class GroupVectorsTest {
         assertThat(loaded.search(search(entries, 7), store)).isEqualTo(expected(entries));
     }
 
-    /** Near ones stay as they are, far ones come and go, one is near now and then; and the vectors are loaded anew. */
+    /**
+     * Near ones stay as they are, far ones come and go, one is near now and then; and the vectors are loaded anew. Each
+     * round lets all three begin together, so that none of them gets less to do when its thread gets less time.
+     */
     @Test
     void shouldAlwaysFindWhatIsThereWhileOthersChange() {
         IntStream.range(0, 10).forEach(id -> put(entries, id, 1 + id));
         vectors.keep(List.of(entries.schema));
-        CompletableFuture<Void> changes = CompletableFuture.runAsync(() -> {
-            for (int i = 0; i < 10_000; i++) {
-                int id = 10 + random.nextInt(60);
-                if (random.nextInt(3) == 0) {
-                    delete(entries, id);
-                } else {
-                    put(entries, id, id == 10 ? 0.5f + random.nextInt(2) * 100 : 20 + random.nextInt(9));
-                }
-            }
-        });
-        CompletableFuture<Void> loads = CompletableFuture.runAsync(() -> {
-            while (!changes.isDone()) {
-                vectors.keep(List.of());
-                vectors.keep(List.of(entries.schema));
-                Thread.yield();
-            }
-        });
 
-        int searches = 0;
-        Distance distance = new Distance(DistanceFunction.EUCLIDEAN, new float[DIMENSIONS]);
-        IndexedVector.Parser parser = new IndexedVector.Parser(entries.schema);
-        while (!changes.isDone()) {
-            List<ReadReply.Found> nearest = ((ReadReply.VectorsAre) answer(entries)).nearest();
-            List<Float> scores = nearest.stream().map(ReadReply.Found::score).toList();
-            assertThat(scores).isIn(List.of(1f, 2f, 3f, 4f, 5f, 6f, 7f), List.of(0.5f, 1f, 2f, 3f, 4f, 5f, 6f));
-            nearest.forEach(found -> assertThat(
-                            distance.score(parser.vector(found.entry().array())))
-                    .isEqualTo(found.score()));
-            searches++;
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            for (int round = 0; round < 200; round++) {
+                CompletableFuture<Void> others = CompletableFuture.allOf(
+                        CompletableFuture.runAsync(this::changeSome, threads),
+                        CompletableFuture.runAsync(round % 2 == 0 ? this::loadAnew : () -> {}, threads));
+                do {
+                    assertThatTheNearOnesAreFound();
+                } while (!others.isDone());
+                others.join();
+                assertThat(answer(entries)).isEqualTo(expected(entries));
+            }
         }
 
-        changes.join();
-        loads.join();
-        assertThat(searches).isGreaterThan(20);
-        assertThat(answer(entries)).isEqualTo(expected(entries));
         vectors.close();
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    private void changeSome() {
+        for (int i = 0; i < 50; i++) {
+            int id = 10 + random.nextInt(60);
+            if (random.nextInt(3) == 0) {
+                delete(entries, id);
+            } else {
+                put(entries, id, id == 10 ? 0.5f + random.nextInt(2) * 100 : 20 + random.nextInt(9));
+            }
+        }
+    }
+
+    private void loadAnew() {
+        vectors.keep(List.of());
+        vectors.keep(List.of(entries.schema));
+    }
+
+    private void assertThatTheNearOnesAreFound() {
+        Distance distance = new Distance(DistanceFunction.EUCLIDEAN, new float[DIMENSIONS]);
+        IndexedVector.Parser parser = new IndexedVector.Parser(entries.schema);
+        List<ReadReply.Found> nearest = ((ReadReply.VectorsAre) answer(entries)).nearest();
+        assertThat(nearest.stream().map(ReadReply.Found::score).toList())
+                .isIn(List.of(1f, 2f, 3f, 4f, 5f, 6f, 7f), List.of(0.5f, 1f, 2f, 3f, 4f, 5f, 6f));
+        for (ReadReply.Found found : nearest) {
+            assertThat(distance.score(parser.vector(found.entry().array()))).isEqualTo(found.score());
+        }
     }
 }
