@@ -49,9 +49,6 @@ record Size(
     private static final WarmUp UNTIL_SETTLED = new WarmUp(Duration.ofSeconds(3), Duration.ofSeconds(75));
     private static final WarmUp NEXT_TO_NOTHING = new WarmUp(Duration.ofMillis(100), Duration.ofMillis(100));
 
-    /** For requests that are long themselves, so that little else is compiled. */
-    private static final WarmUp BRIEF = new WarmUp(Duration.ofSeconds(3), Duration.ofSeconds(15));
-
     private static final Duration BLINK = Duration.ofMillis(60);
 
     /** Each sends a request at least, which takes a while before anything has been compiled. */
@@ -169,8 +166,8 @@ record Size(
     static final Size VECTORS_SMOKE = new Size(Subject.VECTORS, NEXT_TO_NOTHING, BLINK, List.of(100L));
 
     private static Size vectors(Long... items) {
-        return new Size(
-                Subject.VECTORS, BRIEF, Duration.ofSeconds(10), Duration.ofSeconds(10), List.of(1, 4), List.of(items));
+        Duration measured = Duration.ofSeconds(10);
+        return new Size(Subject.VECTORS, UNTIL_SETTLED, measured, measured, List.of(1, 4), List.of(items));
     }
 
     /** The size that an argument of {@code make bench} names. */

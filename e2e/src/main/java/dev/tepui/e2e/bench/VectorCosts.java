@@ -25,21 +25,21 @@ final class VectorCosts {
     private static final long STEP = 50_000;
 
     /** What would take longer to load is left out. */
-    private static final Duration LOADING = Duration.ofMinutes(9);
+    private static final Duration LOADING = Duration.ofMinutes(45);
 
     /** All changes are in the index when there is nothing to do for so long; see {@link WriteCosts}. */
     private static final Quiet DELIVERED = new Quiet(0.5, Duration.ofMillis(400), LOADING);
 
-    /** Writes come at this share of the rate at which the table without an index is saturated. */
-    private static final double STEADY = 0.3;
+    /** Searches among so many vectors, from so many connections. */
+    private record Searches(long vectors, int connections) {}
 
     private final Targets targets;
     private final Size size;
     private final VectorTable indexed;
     private final VectorTable plain;
 
-    /** Microseconds of CPU for a search on one member, by the number of vectors. */
-    private final Map<Long, Double> oneMember = new HashMap<>();
+    /** Microseconds of CPU for a search on one member. */
+    private final Map<Searches, Double> oneMember = new HashMap<>();
 
     private final List<String> searches = new ArrayList<>();
     private final List<String> writes = new ArrayList<>();
@@ -147,8 +147,9 @@ final class VectorCosts {
         for (int connections : size.connections()) {
             Measurement m = Measurement.of(pool, search, generator, Load.closed(connections, size.measured()));
             int members = pool.processes().size();
+            Searches these = new Searches(vectors, connections);
             if (members == 1) {
-                oneMember.put(vectors, m.cpuMicrosPerRequest());
+                oneMember.put(these, m.cpuMicrosPerRequest());
             }
             add(
                     searches,
@@ -161,7 +162,7 @@ final class VectorCosts {
                     m.p99Millis(),
                     m.cpuMicrosPerRequest() / 1e3,
                     loop.cpuMicros().get(vectors) / m.cpuMicrosPerRequest(),
-                    members == 1 ? "" : "%.2f".formatted(members * oneMember.get(vectors) / m.cpuMicrosPerRequest()),
+                    members == 1 ? "" : "%.2f".formatted(members * oneMember.get(these) / m.cpuMicrosPerRequest()),
                     vectorMemory(pool) / vectors);
         }
     }
@@ -178,21 +179,17 @@ final class VectorCosts {
         }
     }
 
-    /** Each write gives an item another vector; the CPU time counts until its index has it, too. */
+    /**
+     * Each write gives an item another vector; the CPU time counts until its index has it, too. They come as fast as
+     * they can: with few of them, most of that time is what members take anyway.
+     */
     private void measureWrites(Target pool, long vectors) throws IOException {
-        double rate = 0;
         for (VectorTable table : List.of(plain, indexed)) {
             Workload change = table.change(vectors);
             LoadGenerator generator = size.warmUp().warm(pool, change, LOADING_CONNECTIONS);
-            if (rate == 0) {
-                rate = STEADY
-                        * generator
-                                .run(Load.closed(LOADING_CONNECTIONS, size.measured()))
-                                .perSecond();
-            }
             DELIVERED.await(pool);
             Duration before = pool.usage().cpu();
-            LoadGenerator.Result result = generator.run(Load.paced(LOADING_CONNECTIONS, size.measured(), rate));
+            LoadGenerator.Result result = generator.run(Load.closed(LOADING_CONNECTIONS, size.measured()));
             DELIVERED.await(pool);
             add(
                     writes,
