@@ -87,7 +87,7 @@ groups:
           severity: critical
         annotations:
           summary: The vectors of indexes do not fit into the memory of {{ $labels.namespace }}/{{ $labels.pod }}
-          description: Searches of these indexes fail, and items with vectors are refused.
+          description: Searches of these indexes are slow or fail, and items with vectors are refused.
       - alert: TepuiCertificateEnds
         expr: min by (namespace, tepui_dev_pool, use) (tepui_certificate_expiry_seconds) < 7 * 86400
         for: 15m

@@ -196,7 +196,7 @@ tests:
           - exp_labels: {severity: critical, namespace: shop, pod: default-b-0}
             exp_annotations:
               summary: The vectors of indexes do not fit into the memory of shop/default-b-0
-              description: Searches of these indexes fail, and items with vectors are refused.
+              description: Searches of these indexes are slow or fail, and items with vectors are refused.
 
   - name: certificates
     interval: 1m

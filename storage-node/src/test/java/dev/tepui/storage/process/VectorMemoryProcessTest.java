@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.model.pool.PoolVersion;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -133,16 +134,21 @@ class VectorMemoryProcessTest {
                 .with("TEPUI_MEMORY_BYTES", String.valueOf(512 << 20))
                 .with("TEPUI_VECTOR_MEMORY_PERCENT", "1");
         start();
+        // A new pool has its version a moment after it has become ready.
+        await().atMost(PATIENCE).until(() -> metric("tepui_pool_version") == PoolVersion.NEWEST);
         assertThat(node.api("CreateTable", table()).getInteger("status")).isEqualTo(200);
         await().atMost(PATIENCE).until(() -> isTaken(0));
         awaitNearest(0);
 
         int count = 1;
-        while (count < 2 * FITTING && isDone(putAll(count))) {
+        double nearlyFull = 0.9 * metric("tepui_vector_memory_limit_bytes");
+        while (count < 2 * FITTING && metric("tepui_vector_memory_bytes") < nearlyFull && isDone(putAll(count))) {
             count += BATCH;
             awaitNearest(count - 1);
         }
-        JsonObject answer = put(count);
+        // The node notices it a moment later; until then the same item takes no more.
+        int next = count;
+        JsonObject answer = await().atMost(PATIENCE).until(() -> put(next), put -> put.getInteger("status") != 200);
         assertThat(answer.getString("__type")).as("%s", answer).endsWith("ValidationException");
         assertThat(answer.getString("message")).contains("spec.vectorMemoryPercent");
         assertThat(count).isBetween(FITTING * 8 / 10, FITTING);
@@ -165,8 +171,13 @@ class VectorMemoryProcessTest {
             }
             assertThat(isDone(batch(deletions))).isTrue();
         }
-        int next = count;
         await().atMost(PATIENCE).until(() -> isTaken(next));
         awaitNearest(next);
+
+        node.kill();
+        node.with("TEPUI_VECTOR_MEMORY_PERCENT", "0");
+        start();
+        await().atMost(PATIENCE).until(() -> metric("tepui_vector_indexes_missing") > 0);
+        assertThat(nearest(next)).as("without any memory for vectors").isEqualTo(key(next));
     }
 }

@@ -137,7 +137,8 @@ public final class GroupVectors implements AutoCloseable {
     }
 
     /**
-     * The nearest entries; loads the index if nobody has done so. Blocks as the store does.
+     * The nearest entries; loads the index if nobody has done so, and reads the store where it does not fit. Blocks as
+     * the store does.
      *
      * @param search about places that the group has
      * @param view of the store
@@ -148,7 +149,8 @@ public final class GroupVectors implements AutoCloseable {
             HeldIndex index = held.get(search.schema().number());
             if (index == null) {
                 if (!fits(search.schema())) {
-                    return new ReadReply.VectorsDoNotFit();
+                    return new StoredSearch(search, new IndexedVector.Parser(search.schema()), view)
+                            .answer(contents.places());
                 }
                 load(search.schema());
                 continue;
@@ -198,7 +200,7 @@ public final class GroupVectors implements AutoCloseable {
                         Layout.itemAt(index.number, places.from()),
                         Layout.itemAt(index.number, places.to()))) {
             while (!index.rows.isReleased() && cursor.next()) {
-                if (!index.load(place(cursor.key()), cursor.value())) {
+                if (!index.load(StoredSearch.place(cursor.key()), cursor.value())) {
                     giveUp(index);
                 }
             }
@@ -223,7 +225,7 @@ public final class GroupVectors implements AutoCloseable {
                 case WriteBatch.Put(var family, var key, var entry)
                 when family == Family.ITEMS -> {
                     HeldIndex index = held.get(table(key));
-                    if (index != null && !index.rows.put(index.parser.parse(place(key), entry))) {
+                    if (index != null && !index.rows.put(index.parser.parse(StoredSearch.place(key), entry))) {
                         giveUp(index);
                     }
                 }
@@ -231,7 +233,7 @@ public final class GroupVectors implements AutoCloseable {
                 when family == Family.ITEMS -> {
                     HeldIndex index = held.get(table(key));
                     if (index != null) {
-                        index.rows.remove(place(key));
+                        index.rows.remove(StoredSearch.place(key));
                     }
                 }
                 // Only whole indexes go like this.
@@ -249,10 +251,6 @@ public final class GroupVectors implements AutoCloseable {
 
     private static int table(byte[] key) {
         return new BinaryReader(key).getInt();
-    }
-
-    private static Bytes place(byte[] key) {
-        return new Bytes(Arrays.copyOfRange(key, Layout.TABLE_BYTES, key.length));
     }
 
     /** The group's state is another one. */

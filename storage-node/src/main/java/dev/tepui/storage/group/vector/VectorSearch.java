@@ -1,11 +1,8 @@
 package dev.tepui.storage.group.vector;
 
-import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply.Found;
-import dev.tepui.storage.model.encoding.ItemCodec;
-import dev.tepui.storage.model.encoding.Layout;
 import dev.tepui.storage.model.expression.ConditionEvaluator;
 import dev.tepui.storage.model.index.Distance;
 import dev.tepui.storage.model.index.Nearest;
@@ -28,7 +25,7 @@ final class VectorSearch {
     private final Read.SearchVectors search;
     private final IndexedVector.Parser parser;
     private final VectorRows rows;
-    private final ReadView view;
+    private final StoredSearch stored;
     private final float[] wanted;
     private final Distance distance;
 
@@ -48,9 +45,9 @@ final class VectorSearch {
         this.search = search;
         this.parser = parser;
         this.rows = rows;
-        this.view = view;
+        this.stored = new StoredSearch(search, parser, view);
         this.wanted = Distance.floats(search.vector());
-        this.distance = new Distance(search.schema().vector().distanceFunction(), wanted);
+        this.distance = stored.distance;
     }
 
     /** The nearest first, up to the one with which an answer is full. */
@@ -73,7 +70,7 @@ final class VectorSearch {
                 break;
             }
             if (!read.containsKey(found.place())) {
-                read.put(found.place(), inStore(found.place()));
+                read.put(found.place(), stored.at(found.place()));
             }
             Found current = read.get(found.place());
             if (current == null || current.score() != found.score()) {
@@ -84,15 +81,6 @@ final class VectorSearch {
             }
         }
         return same ? complete : null;
-    }
-
-    private Found inStore(Bytes place) {
-        byte[] entry = view.get(Family.ITEMS, Layout.itemAt(search.schema().number(), place));
-        boolean counts = entry != null
-                && (search.condition() == null
-                        || ConditionEvaluator.holds(
-                                search.condition(), ItemCodec.decode(entry).attributes()));
-        return counts ? new Found(distance.score(parser.vector(entry)), place, new Bytes(entry)) : null;
     }
 
     /** Those that have not been read from the store have no entry. */
@@ -200,7 +188,7 @@ final class VectorSearch {
             return true;
         }
         if (row.filters == FilterValues.TOO_LARGE) {
-            return inStore(row.place) != null;
+            return stored.at(row.place) != null;
         }
         return row.filters.entries == 1 ? fulfils(row.filters) : fulfilling.computeIfAbsent(row.filters, this::fulfils);
     }

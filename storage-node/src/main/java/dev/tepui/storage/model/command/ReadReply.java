@@ -67,7 +67,10 @@ public sealed interface ReadReply {
      */
     record Found(float score, Bytes place, Bytes entry) {}
 
-    /** The vectors of the index do not fit into the memory that the member has for them, so it cannot search them. */
+    /**
+     * The vectors of the index do not fit into the memory that the member has for them, and those that the search is
+     * about are too many to read from the store.
+     */
     record VectorsDoNotFit() implements ReadReply {}
 
     /**

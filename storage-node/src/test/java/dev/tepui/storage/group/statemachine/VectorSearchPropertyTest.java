@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two replicas apply one log. One holds the vectors in memory all the time, the other forgets them, loads them again,
- * and takes over the first one's state now and then. Whatever happens, both answer as the slow version does.
+ * and takes over the first one's state now and then, or has no memory for them. Whatever happens, both answer as the
+ * slow version does.
  */
 @Independent
 class VectorSearchPropertyTest {
@@ -54,7 +55,7 @@ class VectorSearchPropertyTest {
     void shouldAnswerAsIfAllEntriesWereLookedAt() throws IOException {
         long seed = Seed.of(VectorSearchPropertyTest.class);
         int found = 0;
-        for (int run = 0; run < 20; run++) {
+        for (int run = 0; run < 30; run++) {
             World world = new World(new SplittableRandom(seed + run));
             for (int step = 0; step < 100; step++) {
                 found += world.step();
@@ -71,6 +72,7 @@ class VectorSearchPropertyTest {
         private final VectorEntries entries;
         private final NastyVectors vectors;
         private final VectorMemory memory = new VectorMemory(4 << 20);
+        private final VectorMemory otherMemory;
         private final MemoryStore store = new MemoryStore();
         private final MemoryStore otherStore = new MemoryStore();
 
@@ -87,12 +89,13 @@ class VectorSearchPropertyTest {
             DistanceFunction function = DistanceFunction.values()[random.nextInt(3)];
             entries = new VectorEntries(INDEX, dimensions, function, hasHash);
             vectors = new NastyVectors(random, dimensions);
+            otherMemory = random.nextInt(3) == 0 ? new VectorMemory(0) : memory;
             open(0);
         }
 
         private void open(int group) {
             groups.add(new Machines(new GroupStateMachine(Shard.of(LAYOUT, group), store, memory)));
-            others.add(new Machines(new GroupStateMachine(Shard.of(LAYOUT, group), otherStore, memory)));
+            others.add(new Machines(new GroupStateMachine(Shard.of(LAYOUT, group), otherStore, otherMemory)));
         }
 
         /** How many entries were found. */

@@ -13,7 +13,10 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.encoding.Layout;
+import dev.tepui.storage.model.expression.Condition;
+import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.index.Distance;
+import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
 import java.lang.reflect.Proxy;
@@ -114,19 +117,20 @@ class GroupVectorsTest {
     }
 
     @Test
-    void shouldSayThatAnIndexDoesNotFitUntilItDoes() {
+    void shouldSearchTheStoreUntilAnIndexFits() {
         // It is known to be too large before anything is loaded, or found out.
         for (long unknown : new long[] {0, 300}) {
             uncounted = unknown;
             IntStream.range(0, 300).forEach(id -> put(entries, id, id));
 
-            assertThat(answer(entries)).isEqualTo(new ReadReply.VectorsDoNotFit());
+            assertThat(answer(entries)).isEqualTo(expected(entries));
             vectors.keep(List.of(entries.schema));
             assertThat(vectors.holds(INDEX)).isFalse();
             assertThat(memory.usedBytes()).isZero();
 
             IntStream.range(0, 200).forEach(id -> delete(entries, id));
             assertThat(answer(entries)).isEqualTo(expected(entries));
+            assertThat(vectors.holds(INDEX)).isTrue();
             vectors.keep(List.of());
             assertThat(memory.usedBytes()).isZero();
         }
@@ -140,12 +144,39 @@ class GroupVectorsTest {
         IntStream.range(0, 300).forEach(id -> put(entries, id, id));
 
         assertThat(vectors.holds(INDEX)).isFalse();
-        assertThat(answer(entries)).isEqualTo(new ReadReply.VectorsDoNotFit());
+        assertThat(answer(entries)).isEqualTo(expected(entries));
         assertThat(answer(neighbour)).isEqualTo(expected(neighbour));
         IntStream.range(0, 200).forEach(id -> delete(entries, id));
         vectors.keep(List.of(entries.schema, neighbour.schema));
         assertThat(vectors.holds(INDEX)).isTrue();
         assertThat(answer(entries)).isEqualTo(expected(entries));
+    }
+
+    @Test
+    void shouldSayThatVectorsDoNotFitOnlyWhenThoseOfASearchAreTooManyToRead() {
+        VectorEntries tenants = new VectorEntries(INDEX, DIMENSIONS, DistanceFunction.EUCLIDEAN, true);
+        GroupVectors none = new GroupVectors(new VectorMemory(0), store, contents);
+        String large = "r".repeat(380_000);
+        for (int id = 0; id <= StoredSearch.READ_MAX_BYTES / large.length(); id++) {
+            write(tenants, tenants.entry("item" + id, "large", large, 1, new float[DIMENSIONS]));
+        }
+        write(tenants, tenants.entry("red", "small", "red", 1, new float[DIMENSIONS]));
+        write(tenants, tenants.entry("blue", "small", "blue", 1, new float[DIMENSIONS]));
+        Read.SearchVectors small = searchOfRed(tenants, "small");
+
+        assertThat(none.search(searchOfRed(tenants, "large"), store)).isEqualTo(new ReadReply.VectorsDoNotFit());
+        assertThat(((ReadReply.VectorsAre) none.search(small, store)).nearest()).hasSize(1);
+        assertThat(none.search(small, store)).isEqualTo(NaiveSearch.answer(small, store, ALL));
+    }
+
+    private static Read.SearchVectors searchOfRed(VectorEntries index, String tenant) {
+        Condition red = new Condition.Compare(
+                new Operand.Path(List.of(new Operand.Name("color"))),
+                Condition.Comparator.EQUAL,
+                new Operand.Value(":c", new AttributeValue.S("red")));
+        KeyCodec.Range range = index.of(tenant);
+        return new Read.SearchVectors(
+                index.schema, range.from(), range.to(), VectorEntries.bytes(new float[DIMENSIONS]), 7, red);
     }
 
     @Test
