@@ -15,8 +15,10 @@ import java.util.Map;
 record MemberMemory(long bytes) {
     private static final long GIB = 1L << 30;
 
-    /** Vectors can have 60 percent, and writes of more are refused when nine tenths of that are taken. */
-    private static final long BYTES_PER_VECTOR = 6_000;
+    /**
+     * One takes 4,400. Vectors can have 60 percent, and writes of more are refused when nine tenths of that are taken.
+     */
+    private static final long BYTES_PER_VECTOR = 8_200;
 
     /** The most that an administrator can give to vectors. */
     private static final String VECTOR_PERCENT = "60";

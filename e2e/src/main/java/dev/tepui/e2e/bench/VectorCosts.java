@@ -25,7 +25,7 @@ final class VectorCosts {
     private static final long STEP = 50_000;
 
     /** What would take longer to load is left out. */
-    private static final Duration LOADING = Duration.ofMinutes(45);
+    private static final Duration LOADING = Duration.ofMinutes(20);
 
     /** All changes are in the index when there is nothing to do for so long; see {@link WriteCosts}. */
     private static final Quiet DELIVERED = new Quiet(0.5, Duration.ofMillis(400), LOADING);
