@@ -60,6 +60,7 @@
     <kcl.version>3.1.1</kcl.version>
     <logback.version>1.5.32</logback.version>
     <luaj.version>3.0.1</luaj.version>
+    <lucene.version>10.6.1</lucene.version>
     <netty.version>4.2.20.Final</netty.version>
     <palantir.java.format.version>2.103.0</palantir.java.format.version>
     <prometheus.version>0.16.0</prometheus.version>

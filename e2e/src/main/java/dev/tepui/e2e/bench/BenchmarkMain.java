@@ -13,7 +13,8 @@ import java.nio.file.Path;
  * with such of which nobody is, {@code freshness} looks how soon reads show a write, {@code backups} compares backups
  * and restores with writes, {@code security} protected members with open ones, {@code global} tables of two regions
  * with those of one, {@code dax} reads in DAX's protocol with the same through the API, {@code vectors} searches among
- * vectors with a loop over them; each with {@code -smoke} shows that it runs, not how fast anything is.
+ * vectors with a loop over them, {@code graph} a graph of them with a look at all; each with {@code -smoke} shows that
+ * it runs, not how fast anything is.
  */
 public final class BenchmarkMain {
     private BenchmarkMain() {}
@@ -40,6 +41,7 @@ public final class BenchmarkMain {
             case SECURITY -> new SecurityCosts(targets, size).run();
             case ACCELERATOR -> new AcceleratorCosts(targets, size).run();
             case VECTORS -> new VectorCosts(targets, size).run();
+            case GRAPH -> new GraphCosts(targets, size).run();
             case REGIONS -> new RegionCosts(size).run(targets.regions());
         };
     }

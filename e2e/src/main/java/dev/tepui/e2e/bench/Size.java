@@ -43,7 +43,9 @@ record Size(
         /** Reads through DAX's protocol with the same through the API. */
         ACCELERATOR,
         /** Searches among vectors with a loop over them. */
-        VECTORS
+        VECTORS,
+        /** A graph of near neighbours with a look at all vectors. */
+        GRAPH
     }
 
     private static final WarmUp UNTIL_SETTLED = new WarmUp(Duration.ofSeconds(3), Duration.ofSeconds(75));
@@ -165,6 +167,13 @@ record Size(
     /** The same, only to see that it runs. */
     static final Size VECTORS_SMOKE = new Size(Subject.VECTORS, NEXT_TO_NOTHING, BLINK, List.of(100L));
 
+    /** What a graph of such vectors would cost; no member takes part. */
+    static final Size GRAPH =
+            new Size(Subject.GRAPH, NEXT_TO_NOTHING, Duration.ofSeconds(10), List.of(10_000L, 100_000L));
+
+    /** The same, only to see that it runs. */
+    static final Size GRAPH_SMOKE = new Size(Subject.GRAPH, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
     private static Size vectors(Long... items) {
         Duration measured = Duration.ofSeconds(10);
         return new Size(Subject.VECTORS, UNTIL_SETTLED, measured, measured, List.of(1, 4), List.of(items));
@@ -196,10 +205,12 @@ record Size(
             case "vectors" -> VECTORS;
             case "vectors-fewer" -> FEWER_VECTORS;
             case "vectors-smoke" -> VECTORS_SMOKE;
+            case "graph" -> GRAPH;
+            case "graph-smoke" -> GRAPH_SMOKE;
             default ->
                 throw new IllegalArgumentException(
                         "SIZE is full, aims, flat, transactions, deliveries, freshness, backups, security, global,"
-                                + " dax or vectors, or one of these with -smoke, not "
+                                + " dax, vectors or graph, or one of these with -smoke, not "
                                 + name);
         };
     }

@@ -138,6 +138,11 @@ final class Targets implements AutoCloseable {
         return VectorLoop.measure(project, work, vectors, measured);
     }
 
+    /** A graph of near neighbours in this process, without vectors. */
+    LuceneGraph graph() throws IOException {
+        return new LuceneGraph(Files.createTempDirectory(work, "graph"));
+    }
+
     private static String name(int members) {
         return members == 1 ? ONE_MEMBER : THREE_MEMBERS;
     }

@@ -108,6 +108,13 @@ class BenchmarkSmokeTest {
     }
 
     @Test
+    void shouldMeasureAGraphOfVectors() throws IOException {
+        // Of ten vectors that fulfil the condition it finds all.
+        assertThat(BenchmarkMain.run(targets, Size.GRAPH_SMOKE))
+                .containsPattern("\\| 1,000( \\| [0-9.,]+){5} \\| 1.000 ");
+    }
+
+    @Test
     void shouldMeasureTransactions() throws IOException {
         assertThat(repeated(Size.TRANSACTIONS_SMOKE))
                 .contains(
