@@ -202,6 +202,12 @@
       <artifactId>ion-java</artifactId>
       <version>${ion.version}</version>
     </dependency>
+    <!-- Builds and searches graphs of near vectors; nothing else of it is used. -->
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-core</artifactId>
+      <version>${lucene.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.airlift</groupId>
       <artifactId>aircompressor</artifactId>

@@ -108,6 +108,12 @@ class ArchitectureTest {
                 .resideInAPackage("org.rocksdb.."));
         check(noClasses()
                 .that()
+                .resideOutsideOfPackage(BASE + ".group.vector")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.apache.lucene.."));
+        check(noClasses()
+                .that()
                 .resideOutsideOfPackage(BASE + ".group.consensus.raft")
                 .should()
                 .dependOnClassesThat()

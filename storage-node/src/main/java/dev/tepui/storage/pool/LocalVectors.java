@@ -14,9 +14,6 @@ public final class LocalVectors {
     /** The rest is for vectors that are on their way to an index: their items have been taken. */
     private static final int FULL_PERCENT = 90;
 
-    /** New indexes get no more, so that they do not leave those that are there without room. */
-    private static final int FILLED_PERCENT = 80;
-
     /** Not back and forth with every vector that comes and goes. */
     private static final int ROOM_AGAIN_PERCENT = 85;
 
@@ -26,8 +23,9 @@ public final class LocalVectors {
      * @param usedBytes what vectors take now, with their keys
      * @param limitBytes what they may take
      * @param missing how many indexes do not fit, counted for each group
+     * @param inGraphs how many vectors searches find by graphs
      */
-    public record State(long usedBytes, long limitBytes, int missing) {}
+    public record State(long usedBytes, long limitBytes, int missing, long inGraphs) {}
 
     private final VectorMemory memory;
     private final Supplier<Catalogue> catalogue;
@@ -106,6 +104,11 @@ public final class LocalVectors {
         idleBytes = idle;
     }
 
+    /** Builds graphs where searches look at many vectors. Blocks for minutes; for one thread after the other. */
+    public void buildGraphs() {
+        groups.get().forEach(GroupVectors::buildGraphs);
+    }
+
     /** Lets nobody wait any longer: {@link #areLoaded} from now on, whether they are or not. */
     public void endWaiting() {
         loaded = true;
@@ -123,12 +126,13 @@ public final class LocalVectors {
 
     /** Whether there is no room for the vectors of a new index; sooner than there is none for other vectors. */
     boolean haveNoRoomForAnIndex() {
-        return wanted && usedBytes() >= memory.limitBytes() / 100 * FILLED_PERCENT;
+        return wanted && usedBytes() >= memory.limitBytes() / 100 * VectorMemory.SPARE_PERCENT;
     }
 
     /** How full the memory is now. */
     public State state() {
-        return new State(usedBytes(), memory.limitBytes(), missing);
+        long inGraphs = groups.get().stream().mapToLong(GroupVectors::inGraphs).sum();
+        return new State(usedBytes(), memory.limitBytes(), missing, inGraphs);
     }
 
     private long usedBytes() {

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -161,6 +163,13 @@ public final class NodeProcess implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** A metric without labels; not a number when the node does not have it. */
+    double metric(String name) throws IOException, InterruptedException {
+        Matcher line = Pattern.compile("^" + name + " (\\S+)$", Pattern.MULTILINE)
+                .matcher(admin("GET", "/metrics", "").body());
+        return line.find() ? Double.parseDouble(line.group(1)) : Double.NaN;
     }
 
     /** An API request; the answer's body with its status under {@code "status"}. */

@@ -7,11 +7,8 @@ import dev.tepui.storage.Independent;
 import dev.tepui.storage.model.pool.PoolVersion;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -122,12 +119,6 @@ class VectorMemoryProcessTest {
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> key(id).equals(nearest(id)));
     }
 
-    private double metric(String name) throws IOException, InterruptedException {
-        Matcher line = Pattern.compile("^" + name + " (\\S+)$", Pattern.MULTILINE)
-                .matcher(node.admin("GET", "/metrics", "").body());
-        return line.find() ? Double.parseDouble(line.group(1)) : Double.NaN;
-    }
-
     @Test
     void shouldRefuseVectorsWhenItsMemoryIsFullAndGoOnWhenSomeHaveGone() throws Exception {
         node = new NodeProcess(root, "a-0", "127.62.0.1")
@@ -135,14 +126,14 @@ class VectorMemoryProcessTest {
                 .with("TEPUI_VECTOR_MEMORY_PERCENT", "1");
         start();
         // A new pool has its version a moment after it has become ready.
-        await().atMost(PATIENCE).until(() -> metric("tepui_pool_version") == PoolVersion.NEWEST);
+        await().atMost(PATIENCE).until(() -> node.metric("tepui_pool_version") == PoolVersion.NEWEST);
         assertThat(node.api("CreateTable", table()).getInteger("status")).isEqualTo(200);
         await().atMost(PATIENCE).until(() -> isTaken(0));
         awaitNearest(0);
 
         int count = 1;
-        double nearlyFull = 0.9 * metric("tepui_vector_memory_limit_bytes");
-        while (count < 2 * FITTING && metric("tepui_vector_memory_bytes") < nearlyFull && isDone(putAll(count))) {
+        double nearlyFull = 0.9 * node.metric("tepui_vector_memory_limit_bytes");
+        while (count < 2 * FITTING && node.metric("tepui_vector_memory_bytes") < nearlyFull && isDone(putAll(count))) {
             count += BATCH;
             awaitNearest(count - 1);
         }
@@ -159,8 +150,8 @@ class VectorMemoryProcessTest {
 
         node.kill();
         start();
-        await().atMost(PATIENCE).until(() -> metric("tepui_vector_memory_bytes") > 0);
-        assertThat(metric("tepui_vector_indexes_missing")).isZero();
+        await().atMost(PATIENCE).until(() -> node.metric("tepui_vector_memory_bytes") > 0);
+        assertThat(node.metric("tepui_vector_indexes_missing")).isZero();
         assertThat(nearest(last)).isEqualTo(key(last));
 
         for (int first = 0; first < count; first += 2 * BATCH) {
@@ -177,7 +168,7 @@ class VectorMemoryProcessTest {
         node.kill();
         node.with("TEPUI_VECTOR_MEMORY_PERCENT", "0");
         start();
-        await().atMost(PATIENCE).until(() -> metric("tepui_vector_indexes_missing") > 0);
+        await().atMost(PATIENCE).until(() -> node.metric("tepui_vector_indexes_missing") > 0);
         assertThat(nearest(next)).as("without any memory for vectors").isEqualTo(key(next));
     }
 }

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Has this node's memory hold the vectors of all indexes before anybody searches them, also after a restart, and no
- * others. Every member does that for what it has. Only a member that starts waits for it, and not for long.
+ * others. Every member does that for what it has. Only a member that starts waits for it, and not for long. Graphs are
+ * built on a thread of their own: nobody waits for them.
  */
 public final class VectorLoading implements AutoCloseable {
     /** A new index has no vectors to load, and those of one that is gone do no harm. */
@@ -23,36 +24,44 @@ public final class VectorLoading implements AutoCloseable {
 
     private final LocalVectors vectors;
     private final Scheduler scheduler;
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            2,
+            2,
             60,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().daemon().name("vectors").factory());
-    private final Rounds rounds;
+    private final Rounds loading;
+    private final Rounds building;
 
     /** Creates the worker; {@link #start} sets it going. */
     public VectorLoading(LocalVectors vectors, Scheduler scheduler) {
         this.vectors = vectors;
         this.scheduler = scheduler;
-        thread.allowCoreThreadTimeOut(true);
-        rounds = new Rounds(
+        threads.allowCoreThreadTimeOut(true);
+        loading = new Rounds(
                 "loading of vectors",
                 PERIOD_MILLIS,
                 scheduler,
-                () -> CompletableFuture.runAsync(vectors::keep, thread));
+                () -> CompletableFuture.runAsync(vectors::keep, threads));
+        building = new Rounds(
+                "building of graphs",
+                PERIOD_MILLIS,
+                scheduler,
+                () -> CompletableFuture.runAsync(vectors::buildGraphs, threads));
     }
 
     /** Loads from now on. */
     public void start() {
-        rounds.start();
+        loading.start();
+        building.start();
         scheduler.schedule(vectors::endWaiting, READY_WITHIN_MILLIS);
     }
 
     @Override
     public void close() {
-        rounds.close();
-        thread.shutdownNow();
+        loading.close();
+        building.close();
+        threads.shutdownNow();
     }
 }

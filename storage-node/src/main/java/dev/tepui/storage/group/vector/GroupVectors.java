@@ -130,6 +130,18 @@ public final class GroupVectors implements AutoCloseable {
         }
     }
 
+    /**
+     * Builds graphs where searches look at many vectors. Blocks for minutes; for one thread at a time, again and again.
+     */
+    public void buildGraphs() {
+        held.values().forEach(index -> index.graphs.build());
+    }
+
+    /** How many vectors searches find by graphs. */
+    public long inGraphs() {
+        return held.values().stream().mapToLong(index -> index.rows.linked()).sum();
+    }
+
     /** Whether the vectors of an index are in memory, so that a search does not have to load them. */
     public boolean holds(int index) {
         HeldIndex found = held.get(index);
@@ -156,7 +168,9 @@ public final class GroupVectors implements AutoCloseable {
                 continue;
             }
             index.awaitLoading();
-            List<ReadReply.Found> nearest = new VectorSearch(search, index.parser, index.rows, view).nearest();
+            VectorSearch inMemory = new VectorSearch(search, index.parser, index.rows, view);
+            List<ReadReply.Found> nearest = inMemory.nearest();
+            index.graphs.searched(inMemory.partition);
             // Otherwise it has been forgotten meanwhile, and some may be missing.
             if (index.isLoaded()) {
                 return new ReadReply.VectorsAre(nearest);

@@ -13,6 +13,7 @@ final class HeldIndex {
     final int number;
     final IndexedVector.Parser parser;
     final VectorRows rows;
+    final IndexGraphs graphs;
     private final String name;
     private volatile KeyCodec.Range places;
     private final CountDownLatch loading = new CountDownLatch(1);
@@ -27,6 +28,7 @@ final class HeldIndex {
         name = schema.vector().index();
         parser = new IndexedVector.Parser(schema);
         rows = new VectorRows(memory, schema.vector().dimensions());
+        graphs = new IndexGraphs(schema.vector(), rows, memory);
     }
 
     /** Whether all is there. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.vector;
 
+import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.index.Distance;
@@ -18,7 +19,7 @@ import java.util.Map;
  *
  * @param place hash and key
  * @param rounded null where that does not help
- * @param partition the entry's partition key; null when the index has none of its own
+ * @param partition the key of the entry's {@link Partition}
  * @param filters see {@link FilterValues}; null when they are too large
  */
 record IndexedVector(Bytes place, float[] vector, double length, Rounded rounded, Bytes partition, Bytes filters) {
@@ -48,11 +49,17 @@ record IndexedVector(Bytes place, float[] vector, double length, Rounded rounded
             return Distance.floats(((AttributeValue.B) value).value());
         }
 
-        /** The partition key of a place, or of the beginning of one; null when the index has none of its own. */
-        Bytes partition(Bytes place) {
+        /** The key of the {@link Partition} that a search is about; null when it is about more than one. */
+        Bytes partition(Read.SearchVectors search) {
+            boolean hasKey = search.from().array().length > Short.BYTES;
+            return hasKey || !schema.vector().hasHash() ? partition(search.from()) : null;
+        }
+
+        /** Of a place, or of the beginning of one. */
+        private Bytes partition(Bytes place) {
             return schema.vector().hasHash()
                     ? keys.partitionOf(KeyCodec.Key.at(place).bytes())
-                    : null;
+                    : Partition.WHOLE;
         }
 
         private Bytes filters(byte[] entry) {

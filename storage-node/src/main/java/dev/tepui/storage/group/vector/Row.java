@@ -2,9 +2,7 @@ package dev.tepui.storage.group.vector;
 
 import dev.tepui.storage.model.item.Bytes;
 
-/**
- * What a row of {@link VectorRows} has on the heap. Readers see it without a lock: what they use of it never changes.
- */
+/** What a row of {@link VectorRows} has on the heap. Readers see it without a lock. */
 final class Row {
     /** About what one takes on the heap, in all tables, besides the bytes of its place. */
     static final int HEAP_BYTES = 150;
@@ -23,11 +21,13 @@ final class Row {
     /** Where its vector is. */
     final int number;
 
-    /** Null when the index has no partition key of its own. */
     final Partition partition;
 
-    /** Where it is among the rows of its partition. Not for readers. */
+    /** Where it is among the loose rows of its partition. Not for readers. */
     int position;
+
+    /** Null while it is loose, and when it has gone. Readers may see it late: then they look at it in vain. */
+    Graph graph;
 
     Row(Bytes place, IndexedVector entry, int number, FilterValues filters, Partition partition) {
         Rounded rounded = entry.rounded();

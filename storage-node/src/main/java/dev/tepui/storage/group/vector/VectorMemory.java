@@ -17,6 +17,9 @@ public final class VectorMemory {
     /** One block: 16 Ki numbers as floats and as bytes. */
     static final int BLOCK_BYTES = 80 << 10;
 
+    /** New indexes and graphs get no more, so that they do not leave the vectors that are there without room. */
+    public static final int SPARE_PERCENT = 80;
+
     private static final Logger LOG = LoggerFactory.getLogger(VectorMemory.class);
     private static final int SLAB_BYTES = 16 * BLOCK_BYTES;
     private static final int HEAP_FACTOR = 3;
@@ -63,6 +66,11 @@ public final class VectorMemory {
     /** Whether so many bytes would fit now. */
     boolean hasRoom(long bytes) {
         return bytes == 0 || usedBytes + bytes <= limitBytes;
+    }
+
+    /** Whether so many bytes more on the heap would leave room for vectors, which cannot do without it. */
+    synchronized boolean canSpareHeap(long bytes) {
+        return counted(blocks, heapBytes + bytes) <= limitBytes / 100 * SPARE_PERCENT;
     }
 
     /** A block, with any content; null when it does not fit. */

@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.StampedLock;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -21,15 +21,13 @@ import java.util.function.Supplier;
  * block takes. What they copy is a row as it was at some moment, never half of one.
  */
 final class VectorRows {
-    /** A reader looks for wanted ones among so many rows of a partition at a time. */
-    private static final int LOOK_ROWS = 1_024;
-
     /** A reader that has been disturbed as often keeps writers away. */
     private static final int TRIES = 3;
 
+    final int dimensions;
+    final int rowsPerBlock;
+
     private final VectorMemory memory;
-    private final int dimensions;
-    private final int rowsPerBlock;
     private final StampedLock lock = new StampedLock();
 
     /** Null where there is none. Never shorter than before, but when all is released. */
@@ -46,6 +44,7 @@ final class VectorRows {
     private Set<Bytes> removed = new HashSet<>();
 
     private long heapBytes;
+    private long linked;
     private volatile boolean released;
 
     /** Without rows; to be loaded. */
@@ -62,23 +61,15 @@ final class VectorRows {
 
     /** What the rows take, as {@link VectorMemory} counts. */
     long bytes() {
-        long stamp = lock.readLock();
-        try {
-            return memory.counted(existingBlocks.cardinality(), heapBytes);
-        } finally {
-            lock.unlockRead(stamp);
-        }
+        return locked(() -> memory.counted(existingBlocks.cardinality(), heapBytes));
     }
 
     /** How much less the rows would take if they were loaded anew: their blocks have gaps where others have gone. */
     long idleBytes() {
-        long stamp = lock.readLock();
-        try {
+        return locked(() -> {
             int needed = Math.ceilDiv(rows.size(), rowsPerBlock);
             return released ? 0 : (long) (existingBlocks.cardinality() - needed) * VectorMemory.BLOCK_BYTES;
-        } finally {
-            lock.unlockRead(stamp);
-        }
+        });
     }
 
     /**
@@ -133,7 +124,7 @@ final class VectorRows {
         for (int i = 0; i < blocks.length; i++) {
             long stamp = lock.writeLock();
             try {
-                Block block = block(blocks, i);
+                Block block = block(i);
                 for (Row row : block == null ? new Row[0] : block.rows) {
                     if (row != null && row.place.compareTo(end) >= 0) {
                         rows.remove(row.place);
@@ -174,15 +165,13 @@ final class VectorRows {
         if (number < 0) {
             return false;
         }
-        Partition partition = entry.partition() == null ? null : partition(entry.partition());
         Bytes place = old == null ? entry.place() : old.place;
-        Row row = new Row(place, entry, number, filters(entry.filters()), partition);
+        Row row = new Row(place, entry, number, filters(entry.filters()), partition(entry.partition()));
+        row.partition.add(row);
         if (old == null) {
             use(row);
         } else {
-            if (partition != null) {
-                partition.replace(old, row);
-            }
+            leavePartition(old);
             release(old.filters);
         }
         blocks[number / rowsPerBlock].put(number % rowsPerBlock, row, entry);
@@ -219,9 +208,6 @@ final class VectorRows {
         if (usedRows.nextClearBit(block * rowsPerBlock) >= (block + 1) * rowsPerBlock) {
             blocksWithRoom.clear(block);
         }
-        if (row.partition != null) {
-            row.partition.add(row);
-        }
         countHeap(Row.HEAP_BYTES + row.place.array().length);
     }
 
@@ -237,15 +223,26 @@ final class VectorRows {
             existingBlocks.clear(block);
             blocksWithRoom.clear(block);
         }
-        if (row.partition != null) {
-            row.partition.remove(row);
-            if (row.partition.isEmpty()) {
-                partitions.remove(row.partition.key);
-                countHeap(-Partition.HEAP_BYTES - row.partition.key.array().length);
-            }
-        }
+        leavePartition(row);
         release(row.filters);
         countHeap(-Row.HEAP_BYTES - row.place.array().length);
+    }
+
+    private void leavePartition(Row row) {
+        Partition partition = row.partition;
+        Graph graph = row.graph;
+        partition.remove(row);
+        if (graph != null) {
+            linked--;
+            if (graph.isWornAfterLossOf(1)) {
+                linked -= partition.dissolve(graph);
+                countHeap(-graph.heapBytes());
+            }
+        }
+        if (partition.isEmpty()) {
+            partitions.remove(partition.key);
+            countHeap(-Partition.HEAP_BYTES - partition.key.array().length);
+        }
     }
 
     private Partition partition(Bytes key) {
@@ -279,8 +276,52 @@ final class VectorRows {
         memory.countHeap(bytes);
     }
 
-    private static Block block(Block[] blocks, int number) {
-        return number < blocks.length ? blocks[number] : null;
+    /** No block has this number or a higher one. For who is {@link #undisturbed}. */
+    int blocks() {
+        return blocks.length;
+    }
+
+    /** Null when there is none. For who is {@link #undisturbed}. */
+    Block block(int number) {
+        Block[] all = blocks;
+        return number < all.length ? all[number] : null;
+    }
+
+    /** Null when it has no rows. */
+    Partition find(Bytes key) {
+        return locked(() -> partitions.get(key));
+    }
+
+    /** The rows of a partition that are in none of these graphs; null when it has other graphs by now. */
+    Row[] loose(Partition partition, List<Graph> graphs) {
+        return locked(() -> partition.graphs() == graphs ? partition.loose() : null);
+    }
+
+    /** Has a partition's rows searched by a graph from now on, unless too many of them have gone since it was begun. */
+    boolean add(Partition partition, Graph graph) {
+        long stamp = lock.writeLock();
+        try {
+            List<Row> present = graph.nodes().stream().filter(this::isThere).toList();
+            if (graph.isWornAfterLossOf(graph.nodes().size() - present.size())) {
+                return false;
+            }
+            partition.add(graph, present);
+            linked += present.size();
+            countHeap(graph.heapBytes());
+            return true;
+        } finally {
+            lock.unlockWrite(stamp);
+        }
+    }
+
+    /** How many rows are in graphs. */
+    long linked() {
+        return locked(() -> released ? 0 : linked);
+    }
+
+    private boolean isThere(Row row) {
+        Block block = block(row.number / rowsPerBlock);
+        return block != null && block.rows[row.number % rowsPerBlock] == row;
     }
 
     /** Whether vectors are there {@link Rounded}, too. */
@@ -291,7 +332,7 @@ final class VectorRows {
     /** Copies the vector of a row, and says what row that is by now; null when there is none any more. */
     Row read(int number, float[] vector) {
         return undisturbed(() -> {
-            Block block = block(blocks, number / rowsPerBlock);
+            Block block = block(number / rowsPerBlock);
             Row row = block == null ? null : block.rows[number % rowsPerBlock];
             if (row != null) {
                 block.copy(number % rowsPerBlock, 1, vector, 0);
@@ -300,8 +341,20 @@ final class VectorRows {
         });
     }
 
+    /** Copies what the vector of a row is rounded to; false when the row has gone. */
+    boolean readRounded(Row row, byte[] numbers) {
+        return undisturbed(() -> {
+            Block block = block(row.number / rowsPerBlock);
+            boolean isThere = block != null && block.rows[row.number % rowsPerBlock] == row;
+            if (isThere) {
+                block.copy(row.number % rowsPerBlock, 1, numbers, 0);
+            }
+            return isThere;
+        });
+    }
+
     /** What a reader has found while nobody wrote; it may have to look several times. */
-    private <T> T undisturbed(Supplier<T> reader) {
+    <T> T undisturbed(Supplier<T> reader) {
         for (int i = 0; i < TRIES; i++) {
             long stamp = lock.tryOptimisticRead();
             T found = stamp == 0 ? null : reader.get();
@@ -309,117 +362,15 @@ final class VectorRows {
                 return found;
             }
         }
+        return locked(reader);
+    }
+
+    private <T> T locked(Supplier<T> reader) {
         long stamp = lock.readLock();
         try {
             return reader.get();
         } finally {
             lock.unlockRead(stamp);
-        }
-    }
-
-    /** Reads all rows, or those of a partition. One thread. */
-    final class Reader {
-        /** The rows that were copied last. */
-        final Row[] copied;
-
-        /** Their vectors, one after the other; null when they are read rounded. */
-        final float[] vectors;
-
-        /** What their vectors are rounded to; null when they are not read like that. */
-        final byte[] rounded;
-
-        /** Null when all are read, or none. */
-        private final Partition partition;
-
-        /** Those that the partition had at the beginning; null when all are read. */
-        private final Row[] chosen;
-
-        private int next;
-
-        /**
-         * Begins.
-         *
-         * @param keyOrNull that of the partition
-         * @param asRounded only where vectors are {@link #areRounded}
-         */
-        Reader(Bytes keyOrNull, boolean asRounded) {
-            long stamp = lock.readLock();
-            try {
-                partition = keyOrNull == null ? null : partitions.get(keyOrNull);
-                chosen = keyOrNull == null ? null : partition == null ? new Row[0] : partition.all();
-            } finally {
-                lock.unlockRead(stamp);
-            }
-            copied = new Row[chosen == null ? rowsPerBlock : Math.min(rowsPerBlock, chosen.length)];
-            vectors = asRounded ? null : new float[copied.length * dimensions];
-            rounded = asRounded ? new byte[copied.length * dimensions] : null;
-        }
-
-        /**
-         * Copies the next rows.
-         *
-         * @param wanted says which ones; it may be asked twice, and about null, which stands for no row
-         * @return how many there are, possibly none; −1 when all have been read
-         */
-        int read(Predicate<FilterValues> wanted) {
-            int from = next;
-            return undisturbed(() -> copy(from, wanted));
-        }
-
-        private int copy(int from, Predicate<FilterValues> wanted) {
-            return chosen == null ? copyBlock(from, wanted) : copyChosen(from, wanted);
-        }
-
-        private int copyBlock(int number, Predicate<FilterValues> wanted) {
-            Block[] all = blocks;
-            if (number >= all.length) {
-                return -1;
-            }
-            next = number + 1;
-            Block block = all[number];
-            int count = 0;
-            // Wanted rows right before the slot whose vectors are copied at once.
-            int neighbours = 0;
-            for (int slot = 0; block != null && slot <= rowsPerBlock; slot++) {
-                Row row = slot < rowsPerBlock && wanted.test(block.filters[slot]) ? block.rows[slot] : null;
-                if (row != null) {
-                    copied[count++] = row;
-                    neighbours++;
-                } else if (neighbours > 0) {
-                    copyVectors(block, slot - neighbours, neighbours, count - neighbours);
-                    neighbours = 0;
-                }
-            }
-            return count;
-        }
-
-        private int copyChosen(int from, Predicate<FilterValues> wanted) {
-            if (from == chosen.length) {
-                return -1;
-            }
-            int count = 0;
-            int stop = Math.min(chosen.length, from + LOOK_ROWS);
-            int i = from;
-            while (i < stop && count < copied.length) {
-                Block block = block(blocks, chosen[i].number / rowsPerBlock);
-                int slot = chosen[i].number % rowsPerBlock;
-                Row row = block == null || !wanted.test(block.filters[slot]) ? null : block.rows[slot];
-                if (row != null && row.partition == partition) {
-                    copyVectors(block, slot, 1, count);
-                    copied[count++] = row;
-                }
-                i++;
-            }
-            next = i;
-            return count;
-        }
-
-        private void copyVectors(Block block, int slot, int count, int to) {
-            if (rounded == null) {
-                block.copy(slot, count, vectors, to);
-            } else {
-                block.copy(slot, count, rounded, to);
-            }
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.tepui.storage.model.index.Nearest;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ import java.util.Objects;
  */
 final class VectorSearch {
     private static final Kernel KERNEL = Kernel.fastest();
+
+    /** Null when the search is about more than one, or about one without rows. */
+    final Partition partition;
 
     private final Read.SearchVectors search;
     private final IndexedVector.Parser parser;
@@ -45,6 +49,8 @@ final class VectorSearch {
         this.search = search;
         this.parser = parser;
         this.rows = rows;
+        Bytes key = parser.partition(search);
+        this.partition = key == null ? null : rows.find(key);
         this.stored = new StoredSearch(search, parser, view);
         this.wanted = Distance.floats(search.vector());
         this.distance = stored.distance;
@@ -89,16 +95,52 @@ final class VectorSearch {
         read.values().stream().filter(Objects::nonNull).forEach(nearest::offer);
         FastPass pass = new FastPass(KERNEL, search.schema().vector().distanceFunction(), wanted);
         limit(pass, nearest);
-        if (rows.areRounded()) {
-            lookAtRounded(pass, nearest);
-        } else {
-            lookAtAll(pass, nearest);
+        Row[] chosen = chosen();
+        if (!rows.areRounded() || !lookAtRounded(new RowReader(rows, partition, chosen, true), pass, nearest)) {
+            lookAtAll(new RowReader(rows, partition, chosen, false), pass, nearest);
         }
         return nearest.inOrder();
     }
 
-    private void lookAtAll(FastPass pass, Nearest nearest) {
-        VectorRows.Reader reader = rows.new Reader(partition(), false);
+    /** The rows to look at; null for all of the index, which are read block by block. */
+    private Row[] chosen() {
+        if (partition == null) {
+            return parser.partition(search) == null ? null : new Row[0];
+        }
+        while (true) {
+            List<Graph> graphs = partition.graphs();
+            List<Row> chosen = candidates(graphs);
+            if (chosen == null) {
+                return null;
+            }
+            // Afterwards: a row that has been replaced while its graph was searched is among these.
+            Row[] loose = rows.loose(partition, graphs);
+            if (loose != null) {
+                Collections.addAll(chosen, loose);
+                return chosen.toArray(Row[]::new);
+            }
+        }
+    }
+
+    /** Of the rows in graphs; null when it is quicker to read all of the index. */
+    private List<Row> candidates(List<Graph> graphs) {
+        boolean isWhole = partition.key == Partition.WHOLE;
+        if (graphs.isEmpty()) {
+            return isWhole ? null : new ArrayList<>();
+        }
+        Rounded rounded = Rounded.of(wanted);
+        List<Row> candidates = new ArrayList<>();
+        for (Graph graph : graphs) {
+            List<Row> near = graph.candidates(rounded, search.topK(), this::counts);
+            if (near == null && isWhole) {
+                return null;
+            }
+            candidates.addAll(near == null ? graph.rows() : near);
+        }
+        return candidates;
+    }
+
+    private void lookAtAll(RowReader reader, FastPass pass, Nearest nearest) {
         float[] sums = new float[reader.copied.length];
         for (int count = reader.read(this::mayFulfil); count >= 0; count = reader.read(this::mayFulfil)) {
             pass.compare(reader.vectors, count, sums);
@@ -112,20 +154,22 @@ final class VectorSearch {
         }
     }
 
-    /** Looks at what the vectors are rounded to, and then at those that may still be among the nearest. */
-    private void lookAtRounded(FastPass pass, Nearest nearest) {
+    /**
+     * Looks at what the vectors are rounded to, and then at those that may still be among the nearest; false when that
+     * is in vain.
+     */
+    private boolean lookAtRounded(RowReader reader, FastPass pass, Nearest nearest) {
         RoundedPass rounded = new RoundedPass(KERNEL, search.schema().vector().distanceFunction(), wanted);
-        VectorRows.Reader reader = rows.new Reader(partition(), true);
         for (int count = reader.read(this::mayFulfil); count >= 0; count = reader.read(this::mayFulfil)) {
             if (rounded.look(reader.copied, reader.rounded, count)) {
                 lookAtCandidates(rounded, pass, nearest);
             }
             if (rounded.isInVain()) {
-                lookAtAll(pass, nearest);
-                return;
+                return false;
             }
         }
         lookAtCandidates(rounded, pass, nearest);
+        return true;
     }
 
     /** A candidate that has been changed meanwhile counts as it is by now. */
@@ -164,11 +208,6 @@ final class VectorSearch {
         if (farthest != null) {
             pass.limit(farthest.score());
         }
-    }
-
-    /** Null when the search is about more than one. */
-    private Bytes partition() {
-        return search.from().array().length > Short.BYTES ? parser.partition(search.from()) : null;
     }
 
     /** False when it is known that the condition does not hold: then the vector does not matter. */

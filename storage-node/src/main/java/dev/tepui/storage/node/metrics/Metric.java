@@ -281,7 +281,9 @@ public enum Metric {
     /** From nine tenths of it on, items with vectors are refused. */
     VECTOR_MEMORY_LIMIT_BYTES(
             "tepui_vector_memory_limit_bytes", "Memory that vectors of indexes may take on this node, in bytes."),
-    /** Searches of them fail where no member has all vectors. */
+    /** The others are looked at one by one. */
+    VECTORS_IN_GRAPHS("tepui_vectors_in_graphs", "Vectors that searches on this node find by graphs."),
+    /** Searches of them are slow, or fail, where no member has all vectors. */
     VECTOR_INDEXES_MISSING(
             "tepui_vector_indexes_missing",
             "Indexes whose vectors do not fit into this node's memory, counted for each replication group."),

@@ -127,6 +127,7 @@ public final class NodeMetrics extends Collector {
         LocalVectors.State vectors = sources.vectors().get();
         families.add(single(Metric.VECTOR_MEMORY_BYTES, vectors.usedBytes()));
         families.add(single(Metric.VECTOR_MEMORY_LIMIT_BYTES, vectors.limitBytes()));
+        families.add(single(Metric.VECTORS_IN_GRAPHS, vectors.inGraphs()));
         families.add(single(Metric.VECTOR_INDEXES_MISSING, vectors.missing()));
         families.add(single(Metric.READY, sources.ready().getAsBoolean() ? 1 : 0));
         families.add(single(Metric.POOL_MEMBERS, sources.members().getAsInt()));

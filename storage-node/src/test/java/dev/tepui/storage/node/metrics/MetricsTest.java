@@ -343,7 +343,7 @@ class MetricsTest {
                         () -> 4,
                         recovery,
                         () -> disk,
-                        () -> new LocalVectors.State(7, 10, 1),
+                        () -> new LocalVectors.State(7, 10, 1, 3),
                         () -> true,
                         () -> 6,
                         new NodeMetrics.Division(() -> 5, () -> 1),

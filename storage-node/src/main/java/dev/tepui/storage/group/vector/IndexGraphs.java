@@ -1,0 +1,71 @@
+package dev.tepui.storage.group.vector;
+
+import dev.tepui.storage.model.table.VectorKey;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives graphs to those partitions of an index that have many loose rows and are searched. Safe from any thread; one at
+ * a time builds.
+ */
+final class IndexGraphs {
+    private static final Logger LOG = LoggerFactory.getLogger(IndexGraphs.class);
+
+    /** So many searches cost many times as much as a graph that is good for nothing. */
+    private static final int SEARCHES_AFTER_FAILURE = 50_000;
+
+    private final VectorKey index;
+    private final VectorRows rows;
+    private final VectorMemory memory;
+    private final Set<Partition> wanting = ConcurrentHashMap.newKeySet();
+
+    IndexGraphs(VectorKey index, VectorRows rows, VectorMemory memory) {
+        this.index = index;
+        this.rows = rows;
+        this.memory = memory;
+    }
+
+    /** A client has searched a partition, or none. */
+    void searched(Partition partitionOrNull) {
+        if (partitionOrNull != null && rows.areRounded() && partitionOrNull.wantsGraphAfterSearch()) {
+            wanting.add(partitionOrNull);
+        }
+    }
+
+    /** Builds what is wanted, as far as there is memory to spare. Blocks for as long, which may be minutes. */
+    void build() {
+        for (Partition partition : wanting) {
+            try {
+                boolean more = true;
+                while (more) {
+                    more = build(partition, rows.loose(partition, partition.graphs()));
+                }
+            } catch (CancellationException released) {
+                LOG.debug("no graph of index {}: {}", index.index(), released.getMessage());
+            } finally {
+                wanting.remove(partition);
+            }
+        }
+    }
+
+    /** Whether the partition has got one more. */
+    private boolean build(Partition partition, Row[] looseOrNull) {
+        if (looseOrNull == null
+                || looseOrNull.length < GraphBuilding.ROWS_MIN
+                || !memory.canSpareHeap(GraphBuilding.expectedHeapBytes(looseOrNull.length))) {
+            return false;
+        }
+        partition.waitFor(SEARCHES_AFTER_FAILURE);
+        Graph graph = new GraphBuilding(rows, index.distanceFunction(), looseOrNull).build();
+        if (graph == null) {
+            LOG.info("a graph would miss too many vectors of index {}: searches look at all", index.index());
+            return false;
+        }
+        boolean added = rows.add(partition, graph);
+        partition.waitFor(added ? 0 : Partition.SEARCHES_AFTER_CHANGES);
+        return added;
+    }
+}

@@ -1,0 +1,114 @@
+package dev.tepui.storage.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.tepui.storage.Independent;
+import dev.tepui.storage.group.vector.ClusteredVectors;
+import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.property.Seed;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node builds a graph of many vectors by itself; clients find the same as without it. */
+@Independent
+@Timeout(300)
+class VectorGraphProcessTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final int COUNT = 20_000;
+    private static final int DIMENSIONS = 32;
+    private static final int BATCH = 25;
+    private static final int SEARCHES = 20;
+    private static final int TOP_K = 10;
+
+    private static final String TABLE = """
+            {"TableName": "pages", "BillingMode": "PAY_PER_REQUEST",
+             "AttributeDefinitions": [
+               {"AttributeName": "id", "AttributeType": "N"}, {"AttributeName": "shop", "AttributeType": "S"}],
+             "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+             "VectorIndexes": [{"IndexName": "near", "VectorAttribute": {"AttributeName": "v"}, "Dimensions": %d,
+               "SearchSchema": [{"AttributeName": "shop", "SearchSchemaElementType": "HASH"}],
+               "DistanceFunction": "COSINE", "Projection": {"ProjectionType": "KEYS_ONLY"}}]}
+            """.formatted(DIMENSIONS);
+
+    private static final JsonObject SHOP = JsonObject.of("S", "ours");
+
+    private final ClusteredVectors vectors =
+            new ClusteredVectors(Seed.random(VectorGraphProcessTest.class), DIMENSIONS, 400);
+
+    @Test
+    void shouldBuildAGraphOfManyVectorsThatAreSearched(@TempDir Path root) throws Exception {
+        try (NodeProcess node = new NodeProcess(root, "a-0", "127.62.1.1")) {
+            node.start();
+            await().atMost(PATIENCE).failFast(node.log(), () -> !node.isAlive()).until(node::isReady);
+            await().atMost(PATIENCE).until(() -> node.metric("tepui_pool_version") == PoolVersion.NEWEST);
+            assertThat(node.api("CreateTable", new JsonObject(TABLE)).getInteger("status"))
+                    .isEqualTo(200);
+            await().atMost(PATIENCE).until(() -> describe(node).contains("\"TableStatus\":\"ACTIVE\""));
+            // Too few for a graph, but for the last batch.
+            for (int first = 0; first < COUNT - BATCH; first += BATCH) {
+                putBatch(node, first);
+            }
+            await().atMost(PATIENCE).until(() -> describe(node).split("\"ItemCount\":" + (COUNT - BATCH)).length == 3);
+            List<JsonArray> wanted = new ArrayList<>();
+            List<Object> exact = new ArrayList<>();
+            for (int i = 0; i < SEARCHES; i++) {
+                wanted.add(vector(BATCH + i));
+                exact.addAll(search(node, wanted.getLast()));
+            }
+            assertThat(node.metric("tepui_vectors_in_graphs")).isZero();
+
+            // Of other topics than those that are searched for.
+            putBatch(node, COUNT);
+            await().atMost(PATIENCE)
+                    .until(() -> search(node, wanted.getFirst()).size() == TOP_K
+                            && node.metric("tepui_vectors_in_graphs") > 0.99 * COUNT);
+
+            for (JsonArray vector : wanted) {
+                exact.removeAll(search(node, vector));
+            }
+            assertThat(exact).as("missed").hasSizeLessThanOrEqualTo(SEARCHES * TOP_K / 20);
+        }
+    }
+
+    private static String describe(NodeProcess node) throws Exception {
+        return node.api("DescribeTable", JsonObject.of("TableName", "pages")).encode();
+    }
+
+    private JsonArray vector(int number) {
+        JsonArray vector = new JsonArray();
+        for (float element : vectors.next(number)) {
+            vector.add(JsonObject.of("N", Float.toString(element)));
+        }
+        return vector;
+    }
+
+    private void putBatch(NodeProcess node, int first) throws Exception {
+        JsonArray writes = new JsonArray();
+        for (int id = first; id < first + BATCH; id++) {
+            JsonObject item = JsonObject.of(
+                    "id", JsonObject.of("N", Integer.toString(id)), "shop", SHOP, "v", JsonObject.of("L", vector(id)));
+            writes.add(JsonObject.of("PutRequest", JsonObject.of("Item", item)));
+        }
+        JsonObject answer = node.api("BatchWriteItem", JsonObject.of("RequestItems", JsonObject.of("pages", writes)));
+        assertThat(answer.getJsonObject("UnprocessedItems")).as("%s", answer).isEmpty();
+    }
+
+    /** Items with their scores. */
+    private static List<Object> search(NodeProcess node, JsonArray vector) throws Exception {
+        JsonObject answer = node.api(
+                "SearchVectors",
+                JsonObject.of("TableName", "pages", "IndexName", "near", "SearchVector", vector, "TopK", TOP_K)
+                        .put("SearchConditionExpression", "shop = :s")
+                        .put("ExpressionAttributeValues", JsonObject.of(":s", SHOP)));
+        assertThat(answer.getJsonArray("SearchResults")).as("%s", answer).hasSize(TOP_K);
+        return answer.getJsonArray("SearchResults").stream().toList();
+    }
+}
