@@ -1,6 +1,9 @@
 package dev.tepui.e2e.bench;
 
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.apache.lucene.util.VectorUtil;
 
 /**
  * An endless sequence of vectors that lie as those of texts do: all of length 1, around a thousand topics, and within a
@@ -42,6 +45,25 @@ final class Embeddings {
             }
         }
         return all;
+    }
+
+    /** For each of some vectors, the numbers of those that are nearest to it among the first so many. */
+    List<List<Long>> nearest(List<float[]> wanted, long among, int count) {
+        List<TreeMap<Float, Long>> nearest =
+                wanted.stream().map(each -> new TreeMap<Float, Long>()).toList();
+        for (long number = 0; number < among; number++) {
+            float[] vector = vector(number);
+            for (int i = 0; i < wanted.size(); i++) {
+                TreeMap<Float, Long> byProduct = nearest.get(i);
+                byProduct.put(VectorUtil.dotProduct(wanted.get(i), vector), number);
+                if (byProduct.size() > count) {
+                    byProduct.pollFirstEntry();
+                }
+            }
+        }
+        return nearest.stream()
+                .map(byProduct -> List.copyOf(byProduct.values()))
+                .toList();
     }
 
     /** That with this number. */

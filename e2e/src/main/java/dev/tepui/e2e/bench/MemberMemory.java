@@ -15,10 +15,8 @@ import java.util.Map;
 record MemberMemory(long bytes) {
     private static final long GIB = 1L << 30;
 
-    /**
-     * One takes 4,400. Vectors can have 60 percent, and writes of more are refused when nine tenths of that are taken.
-     */
-    private static final long BYTES_PER_VECTOR = 8_200;
+    /** One takes 4,700 in a graph. Vectors can have 60 percent, and get graphs within four fifths of that. */
+    private static final long BYTES_PER_VECTOR = 9_000;
 
     /** The most that an administrator can give to vectors. */
     private static final String VECTOR_PERCENT = "60";

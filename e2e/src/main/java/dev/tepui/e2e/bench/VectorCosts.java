@@ -62,8 +62,8 @@ final class VectorCosts {
         measure(3, fitting, loop);
         return """
                 | vectors | members | connections | searches/s | p50 ms | p99 ms | CPU ms/search \
-                | loop ÷ this (aim: ≥ 0.7) | 3 × one member ÷ this (aim: ≥ 2.5) | bytes/vector |
-                |---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|
+                | loop ÷ this (aim: ≥ 0.7) | 3 × one member ÷ this (aim: ≥ 2.5) | bytes/vector | s for graphs | recall |
+                |---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|
                 """ + String.join("\n", searches) + """
 
 
@@ -101,10 +101,12 @@ final class VectorCosts {
                     return;
                 }
                 measureSearches(pool, vectors, loop);
-                if (loaded == 0 && load(pool, plain, loaded, vectors)) {
-                    measureWrites(pool, vectors);
-                }
                 loaded = vectors;
+                if (vectors == sizes.getFirst() && load(pool, plain, 0, vectors)) {
+                    measureWrites(pool, vectors);
+                    // The items are to have their own vectors again.
+                    loaded = 0;
+                }
             }
         }
     }
@@ -142,6 +144,8 @@ final class VectorCosts {
 
     private void measureSearches(Target pool, long vectors, VectorLoop loop) throws IOException {
         Workload search = indexed.search();
+        Duration building = buildGraphs(pool, search);
+        double recall = indexed.recall(pool.address(), vectors);
         LoadGenerator generator =
                 size.warmUp().warm(pool, search, size.connections().getLast());
         for (int connections : size.connections()) {
@@ -153,7 +157,7 @@ final class VectorCosts {
             }
             add(
                     searches,
-                    "| %,d | %d | %d | %,.1f | %.2f | %.2f | %.2f | %.2f | %s | %,d |",
+                    "| %,d | %d | %d | %,.1f | %.2f | %.2f | %.2f | %.2f | %s | %,d | %d | %.3f |",
                     vectors,
                     members,
                     connections,
@@ -163,8 +167,19 @@ final class VectorCosts {
                     m.cpuMicrosPerRequest() / 1e3,
                     loop.cpuMicros().get(vectors) / m.cpuMicrosPerRequest(),
                     members == 1 ? "" : "%.2f".formatted(members * oneMember.get(these) / m.cpuMicrosPerRequest()),
-                    vectorMemory(pool) / vectors);
+                    vectorMemory(pool) / vectors,
+                    building.toSeconds(),
+                    recall);
         }
+    }
+
+    /** How long it takes; members begin within a second after a search. */
+    private Duration buildGraphs(Target pool, Workload search) throws IOException {
+        Duration window = size.warmUp().window();
+        SingleRequest.send(pool.address(), search.request(0));
+        long started = System.nanoTime();
+        new Quiet(DELIVERED.share(), window, LOADING).await(pool);
+        return Duration.ofNanos(System.nanoTime() - started).minus(window);
     }
 
     /** What vectors take on the first member, in bytes. */

@@ -1,5 +1,8 @@
 package dev.tepui.e2e.bench;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -15,6 +18,9 @@ record VectorTable(String name, boolean isIndexed, Embeddings embeddings) {
 
     /** As many as a page of results has. */
     private static final int NEAREST = 10;
+
+    /** So many searches tell the recall. */
+    private static final int PROBES = 30;
 
     /** Vectors that nobody has: from this number on. */
     private static final long OTHERS = 1L << 40;
@@ -67,6 +73,22 @@ record VectorTable(String name, boolean isIndexed, Embeddings embeddings) {
                 NEAREST,
                 n -> "{\"TableName\":\"" + name + "\",\"IndexName\":\"" + INDEX + "\",\"TopK\":" + NEAREST
                         + ",\"SearchVector\":" + numbers(OTHERS + n) + "}");
+    }
+
+    /** The share of the nearest that searches find, of a table that has been loaded with so many items. */
+    double recall(InetSocketAddress pool, long items) throws IOException {
+        List<float[]> wanted = LongStream.range(0, PROBES)
+                .mapToObj(n -> embeddings.vector(OTHERS + n))
+                .toList();
+        List<List<Long>> nearest = embeddings.nearest(wanted, items, NEAREST);
+        long right = 0;
+        for (int n = 0; n < PROBES; n++) {
+            String answer = SingleRequest.send(pool, search().request(n));
+            right += nearest.get(n).stream()
+                    .filter(item -> answer.contains("\"item-" + item + "\""))
+                    .count();
+        }
+        return (double) right / (PROBES * NEAREST);
     }
 
     private String item(long key, long vector) {

@@ -104,7 +104,8 @@ class BenchmarkSmokeTest {
         String report = BenchmarkMain.run(targets, Size.VECTORS_SMOKE);
 
         System.out.println(report);
-        assertThat(report).contains("| 100 | 1 | 4 |", "| 100 | 3 | 4 |", "| 100 | 3 | an index of its vectors |");
+        assertThat(report)
+                .contains("| 100 | 1 | 4 |", "| 100 | 3 | 4 |", "| 100 | 3 | an index of its vectors |", "| 1.000 |");
     }
 
     @Test
