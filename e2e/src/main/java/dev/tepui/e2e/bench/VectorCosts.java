@@ -24,8 +24,8 @@ final class VectorCosts {
     /** Progress is told after so many items. */
     private static final long STEP = 50_000;
 
-    /** What would take longer to load is left out. */
-    private static final Duration LOADING = Duration.ofMinutes(20);
+    /** What would take longer to load is left out; graphs have as long to be built. */
+    private static final Duration LOADING = Duration.ofMinutes(40);
 
     /** All changes are in the index when there is nothing to do for so long; see {@link WriteCosts}. */
     private static final Quiet DELIVERED = new Quiet(0.5, Duration.ofMillis(400), LOADING);

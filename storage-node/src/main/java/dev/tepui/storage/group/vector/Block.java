@@ -60,6 +60,12 @@ final class Block {
         floats.get(slot * dimensions, vectors, to * dimensions, count * dimensions);
     }
 
+    /** Some bytes of what a vector is rounded to: to read them has the processor fetch it. */
+    int touch(int slot) {
+        int from = rounded + slot * dimensions;
+        return memory.get(from) + memory.get(from + dimensions / 2) + memory.get(from + dimensions - 1);
+    }
+
     /** Copies what they are rounded to. */
     void copy(int slot, int count, byte[] numbers, int to) {
         memory.get(rounded + slot * dimensions, numbers, to * dimensions, count * dimensions);

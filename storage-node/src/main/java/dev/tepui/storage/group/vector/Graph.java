@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.TopKnnCollector;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.hnsw.HnswGraphSearcher;
@@ -114,17 +113,30 @@ final class Graph {
             scorer.from(wanted);
         }
 
-        /** A node that has gone is as near as a neighbour: it may be the only one that leads there. */
         @Override
         public float score(int node) {
-            float score = scorer.score(node);
-            if (score == GraphScorer.GONE) {
-                neighbours.seek(0, node);
-                for (int next = neighbours.nextNeighbor();
-                        next != DocIdSetIterator.NO_MORE_DOCS && score == GraphScorer.GONE;
-                        next = neighbours.nextNeighbor()) {
-                    score = scorer.score(next);
-                }
+            return orOfNeighbour(node, scorer.score(node));
+        }
+
+        @Override
+        public float bulkScore(int[] some, float[] scores, int count) {
+            float best = scorer.bulkScore(some, scores, count);
+            for (int i = 0; i < count; i++) {
+                scores[i] = orOfNeighbour(some[i], scores[i]);
+                best = Math.max(best, scores[i]);
+            }
+            return best;
+        }
+
+        /** A node that has gone is as near as a neighbour: it may be the only one that leads there. */
+        private float orOfNeighbour(int node, float own) {
+            if (own != GraphScorer.GONE) {
+                return own;
+            }
+            float score = own;
+            neighbours.seek(0, node);
+            for (int left = neighbours.neighborCount(); left > 0 && score == GraphScorer.GONE; left--) {
+                score = scorer.score(neighbours.nextNeighbor());
             }
             return score;
         }

@@ -21,7 +21,7 @@ import org.apache.lucene.util.hnsw.UpdateableRandomVectorScorer;
  * it has to find the vectors that are nearest to them. Where vectors lie in no clusters, no graph does. One thread.
  */
 final class GraphBuilding {
-    /** Fewer are looked at in about the time that the rest of a request takes (measured with 768 dimensions). */
+    /** A look at so many takes twice as long as a search of their graph (measured with 768 dimensions). */
     static final int ROWS_MIN = 20_000;
 
     /** While it is built, a graph of so many takes 20 MB of the heap. Less than {@link GraphLinks#NODES_MAX}. */
@@ -30,14 +30,14 @@ final class GraphBuilding {
     /** What a node takes on the heap afterwards, at most about. */
     private static final int NODE_BYTES = 90;
 
-    private static final int PROBES = 50;
+    private static final int PROBES = 100;
     private static final int PROBE_TOP_K = 10;
 
     /** More than is promised: nodes will go, and what is searched for is not always like the rows. */
     private static final double RECALL_MIN = 0.98;
 
-    /** The first that is good enough is taken. */
-    private static final int[] WIDTHS = {40, 100, 250};
+    /** The first that is good enough is taken. With half as many, one search in forty missed its topic (measured). */
+    private static final int[] WIDTHS = {80, 200};
 
     private static final long SEED = 1;
 
@@ -68,7 +68,7 @@ final class GraphBuilding {
     }
 
     /**
-     * The graph; null when it finds too little. Takes some tenths of a millisecond for each row.
+     * The graph; null when it finds too little. Takes about a millisecond for each row.
      *
      * @throws CancellationException when the rows are released meanwhile
      */

@@ -17,8 +17,14 @@ final class GraphScorer implements UpdateableRandomVectorScorer {
     private final DistanceFunction function;
     private final Row[] nodes;
     private final short[] wanted;
-    private final byte[] numbers;
-    private final int[] sum = new int[1];
+    private final int[] one = new int[1];
+    private final float[] ofOne = new float[1];
+
+    // Of the nodes that were read last; a block is null when the node has gone.
+    private Block[] blocks = new Block[0];
+    private byte[] numbers = new byte[0];
+    private int[] sums = new int[0];
+
     private double unit;
     private double length;
 
@@ -28,7 +34,6 @@ final class GraphScorer implements UpdateableRandomVectorScorer {
         this.function = function;
         this.nodes = nodes;
         this.wanted = new short[rows.dimensions];
-        this.numbers = new byte[rows.dimensions];
     }
 
     /** From now on from this vector. */
@@ -40,7 +45,9 @@ final class GraphScorer implements UpdateableRandomVectorScorer {
     @Override
     public void setScoringOrdinal(int node) {
         Row row = nodes[node];
-        boolean isThere = rows.readRounded(row, numbers);
+        one[0] = node;
+        read(one, 1);
+        boolean isThere = blocks[0] != null;
         from(numbers, isThere ? row.unit : 0, isThere ? row.length : 0);
     }
 
@@ -54,12 +61,54 @@ final class GraphScorer implements UpdateableRandomVectorScorer {
 
     @Override
     public float score(int node) {
-        Row row = nodes[node];
-        if (!rows.readRounded(row, numbers)) {
-            return GONE;
+        one[0] = node;
+        return bulkScore(one, ofOne, 1);
+    }
+
+    @Override
+    public float bulkScore(int[] some, float[] scores, int count) {
+        read(some, count);
+        KERNEL.products(wanted, numbers, count, sums);
+        float best = GONE;
+        for (int i = 0; i < count; i++) {
+            scores[i] = blocks[i] == null ? GONE : score(nodes[some[i]], sums[i]);
+            best = Math.max(best, scores[i]);
         }
-        KERNEL.products(wanted, numbers, 1, sum);
-        double product = unit * row.unit * sum[0];
+        return best;
+    }
+
+    /**
+     * Copies the numbers of nodes. They lie anywhere, so most of the time is waiting for memory: in steps, each of them
+     * for all nodes, the processor waits for all at once.
+     */
+    private void read(int[] some, int count) {
+        if (count > sums.length) {
+            blocks = new Block[2 * count];
+            sums = new int[2 * count];
+            numbers = new byte[2 * count * wanted.length];
+        }
+        rows.undisturbed(() -> {
+            for (int i = 0; i < count; i++) {
+                blocks[i] = rows.blockOf(nodes[some[i]]);
+            }
+            for (int i = 0; i < count; i++) {
+                sums[i] = blocks[i] == null ? 0 : blocks[i].touch(slot(some[i]));
+            }
+            for (int i = 0; i < count; i++) {
+                if (blocks[i] != null) {
+                    blocks[i].copy(slot(some[i]), 1, numbers, i);
+                }
+            }
+            return numbers;
+        });
+    }
+
+    private int slot(int node) {
+        return nodes[node].number % rows.rowsPerBlock;
+    }
+
+    private float score(Row row, int sum) {
+        double product = unit * row.unit * sum;
         double nearness = switch (function) {
             case COSINE -> product == 0 ? 0 : product / (length * row.length);
             case EUCLIDEAN -> 2 * product - length * length - row.length * row.length;

@@ -301,7 +301,8 @@ final class VectorRows {
     boolean add(Partition partition, Graph graph) {
         long stamp = lock.writeLock();
         try {
-            List<Row> present = graph.nodes().stream().filter(this::isThere).toList();
+            List<Row> present =
+                    graph.nodes().stream().filter(row -> blockOf(row) != null).toList();
             if (graph.isWornAfterLossOf(graph.nodes().size() - present.size())) {
                 return false;
             }
@@ -319,9 +320,10 @@ final class VectorRows {
         return locked(() -> released ? 0 : linked);
     }
 
-    private boolean isThere(Row row) {
+    /** Where a row is; null when it has gone. For who is {@link #undisturbed}. */
+    Block blockOf(Row row) {
         Block block = block(row.number / rowsPerBlock);
-        return block != null && block.rows[row.number % rowsPerBlock] == row;
+        return block != null && block.rows[row.number % rowsPerBlock] == row ? block : null;
     }
 
     /** Whether vectors are there {@link Rounded}, too. */
@@ -338,18 +340,6 @@ final class VectorRows {
                 block.copy(number % rowsPerBlock, 1, vector, 0);
             }
             return row;
-        });
-    }
-
-    /** Copies what the vector of a row is rounded to; false when the row has gone. */
-    boolean readRounded(Row row, byte[] numbers) {
-        return undisturbed(() -> {
-            Block block = block(row.number / rowsPerBlock);
-            boolean isThere = block != null && block.rows[row.number % rowsPerBlock] == row;
-            if (isThere) {
-                block.copy(row.number % rowsPerBlock, 1, numbers, 0);
-            }
-            return isThere;
         });
     }
 
