@@ -100,14 +100,13 @@ final class Targets implements AutoCloseable {
     /** Three members that are protected so far, measured with a client who can ask them. */
     Target tepui(Protection protection) {
         return target(protection.title(), () -> {
-            long started = System.nanoTime();
             Path directory = work.resolve(protection.name());
             StandalonePool pool = StandalonePool.start(
                     project, directory, 3, jvmOptions(), addresses -> protection.prepare(directory, addresses));
             List<InetSocketAddress> addresses = pool.addresses().stream()
                     .map(address -> new InetSocketAddress(address.getAddress(), protection.port()))
                     .toList();
-            return new Target(protection.title(), addresses, pool.processes(), since(started), pool::close);
+            return new Target(protection.title(), addresses, pool.processes(), pool.startUp(), pool::close);
         });
     }
 
@@ -115,11 +114,9 @@ final class Targets implements AutoCloseable {
     Target accelerated() {
         String name = "accelerated";
         return target(name, () -> {
-            long started = System.nanoTime();
             StandalonePool pool = StandalonePool.start(
                     project, work.resolve(name), 1, jvmOptions(), addresses -> Map.of("TEPUI_ACCELERATOR", "true"));
-            pool.awaitNewestVersion();
-            return new Target(ONE_MEMBER, pool.addresses(), pool.processes(), since(started), pool::close);
+            return new Target(ONE_MEMBER, pool.addresses(), pool.processes(), pool.startUp(), pool::close);
         });
     }
 
@@ -148,14 +145,11 @@ final class Targets implements AutoCloseable {
     }
 
     private Target pool(String name, int members, List<String> options, Map<String, String> environment) {
-        long started = System.nanoTime();
         List<String> all =
                 Stream.concat(jvmOptions().stream(), options.stream()).toList();
         StandalonePool pool =
                 StandalonePool.start(project, work.resolve("tepui-" + members), members, all, addresses -> environment);
-        Duration startUp = since(started);
-        pool.awaitNewestVersion();
-        return new Target(name, pool.addresses(), pool.processes(), startUp, pool::close);
+        return new Target(name, pool.addresses(), pool.processes(), pool.startUp(), pool::close);
     }
 
     /** AWS's emulator with its data in memory or on disk. */

@@ -47,6 +47,7 @@ public final class StandalonePool implements AutoCloseable {
     private final Subnet subnet;
     private final List<Member> members = new ArrayList<>();
     private final List<ChildProcess> processes = new ArrayList<>();
+    private Duration startUp;
 
     private StandalonePool(Path directory, int size, Function<List<String>, Map<String, String>> settings) {
         this.directory = directory;
@@ -59,7 +60,7 @@ public final class StandalonePool implements AutoCloseable {
     }
 
     /**
-     * Starts a pool and waits until every member is ready.
+     * Starts a pool and waits until every member is ready, and does all that it knows.
      *
      * @param project a checkout that has been built
      * @param directory holds data and logs, created when it is not there
@@ -97,6 +98,7 @@ public final class StandalonePool implements AutoCloseable {
     }
 
     private void start(ProjectFiles project, List<String> jvmOptions) {
+        long started = System.nanoTime();
         for (Member member : members) {
             processes.add(start(member, project, jvmOptions));
         }
@@ -104,6 +106,13 @@ public final class StandalonePool implements AutoCloseable {
             awaitAll("POST", "/v1/form", "{\"poolId\":\"standalone\"}");
         }
         awaitAll("GET", "/ready", "");
+        startUp = Duration.ofNanos(System.nanoTime() - started);
+        awaitNewestVersion();
+    }
+
+    /** How long it took until every member was ready. */
+    public Duration startUp() {
+        return startUp;
     }
 
     private ChildProcess start(Member member, ProjectFiles project, List<String> jvmOptions) {
@@ -139,7 +148,7 @@ public final class StandalonePool implements AutoCloseable {
     }
 
     /** Waits until the pool does all that its members know; a new one does so a moment after it has become ready. */
-    public void awaitNewestVersion() {
+    private void awaitNewestVersion() {
         for (int i = 0; i < members.size(); i++) {
             int member = i;
             processes

@@ -86,7 +86,6 @@ final class SharedEndpoint implements ParameterResolver, ExecutionCondition {
                             "TEPUI_TLS_DIR",
                             SelfSigned.in(certificates, List.of("ip:" + addresses.getFirst()))
                                     .toString()));
-            pool.awaitNewestVersion();
             InetSocketAddress address = pool.addresses().getFirst();
             URI uri = URI.create("http://" + address.getHostString() + ":" + address.getPort());
             return new Running(new Endpoint(uri, certificates), () -> {

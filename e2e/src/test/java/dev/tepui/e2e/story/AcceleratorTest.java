@@ -45,7 +45,6 @@ class AcceleratorTest {
         System.out.println("AcceleratorTest: repeat with -Dtepui.seed=" + seed);
         try (StandalonePool pool = StandalonePool.start(
                 project, directory, MEMBERS, FAST_START, addresses -> Map.of("TEPUI_ACCELERATOR", "true"))) {
-            pool.awaitNewestVersion();
             watch(pool, seed);
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.certificates.TestAuthority;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.region.Peers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -158,13 +159,13 @@ class JoinedRegionsTest {
             return ((JsonObject) item).getJsonObject(attribute).getString("S");
         }
 
-        /** What the node tells about the other region; 0 when it says nothing. */
+        /** What the node tells about itself, or about the other region; 0 when it says nothing. */
         double metric(String metric) throws IOException {
             try (InputStream told =
                     URI.create("http://" + host + ":8020/metrics").toURL().openStream()) {
                 return new String(told.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
-                        .filter(line -> line.startsWith(metric + "{"))
+                        .filter(line -> line.startsWith(metric + "{") || line.startsWith(metric + " "))
                         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                         .sum();
             }
@@ -192,8 +193,10 @@ class JoinedRegionsTest {
     void shouldBeEqualAgainWhenTheLineIsBack() throws IOException {
         east.start(west);
         west.start(east);
-        east.node.awaitServing();
-        west.node.awaitServing();
+        for (Region region : List.of(east, west)) {
+            region.node.awaitServing();
+            await().atMost(PATIENCE).until(() -> region.metric("tepui_pool_version") == PoolVersion.NEWEST);
+        }
         east.call("CreateTable", """
                 {'TableName': 'things', 'BillingMode': 'PAY_PER_REQUEST',
                  'AttributeDefinitions': [{'AttributeName': 'id', 'AttributeType': 'S'}],
