@@ -20,6 +20,7 @@ final class VectorCosts {
     private static final int LOADING_CONNECTIONS = 16;
     private static final int ADMIN_PORT = 8020;
     private static final Pattern VECTOR_MEMORY = Pattern.compile("(?m)^tepui_vector_memory_bytes\\S* (\\S+)$");
+    private static final Pattern IN_GRAPHS = Pattern.compile("(?m)^tepui_vectors_in_graphs (\\S+)$");
 
     /** Progress is told after so many items. */
     private static final long STEP = 50_000;
@@ -167,27 +168,32 @@ final class VectorCosts {
                     m.cpuMicrosPerRequest() / 1e3,
                     loop.cpuMicros().get(vectors) / m.cpuMicrosPerRequest(),
                     members == 1 ? "" : "%.2f".formatted(members * oneMember.get(these) / m.cpuMicrosPerRequest()),
-                    vectorMemory(pool) / vectors,
+                    metric(pool, VECTOR_MEMORY) / vectors,
                     building.toSeconds(),
                     recall);
         }
     }
 
-    /** How long it takes; members begin within a second after a search. */
+    /** How long it takes. Within a second after each search a member begins the next graph of each group. */
     private Duration buildGraphs(Target pool, Workload search) throws IOException {
-        Duration window = size.warmUp().window();
-        SingleRequest.send(pool.address(), search.request(0));
-        long started = System.nanoTime();
-        new Quiet(DELIVERED.share(), window, LOADING).await(pool);
-        return Duration.ofNanos(System.nanoTime() - started).minus(window);
+        Quiet built = new Quiet(DELIVERED.share(), size.warmUp().window(), LOADING);
+        Duration took = Duration.ZERO;
+        long before;
+        do {
+            before = metric(pool, IN_GRAPHS);
+            SingleRequest.send(pool.address(), search.request(0));
+            long started = System.nanoTime();
+            built.await(pool);
+            took = took.plusNanos(System.nanoTime() - started).minus(built.window());
+        } while (metric(pool, IN_GRAPHS) > before);
+        return took;
     }
 
-    /** What vectors take on the first member, in bytes. */
-    private static long vectorMemory(Target pool) throws IOException {
+    /** Of the first member. */
+    private static long metric(Target pool, Pattern lines) throws IOException {
         URI metrics = URI.create("http://" + pool.address().getHostString() + ":" + ADMIN_PORT + "/metrics");
         try (InputStream answer = metrics.toURL().openStream()) {
-            return VECTOR_MEMORY
-                    .matcher(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
+            return lines.matcher(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
                     .results()
                     .mapToLong(line -> (long) Double.parseDouble(line.group(1)))
                     .sum();

@@ -91,15 +91,9 @@ class LocalVectorsTest {
 
     /** As the thread that applies entries does. */
     private void write(int index, int id, boolean present) {
-        VectorEntries.Entry entry = new VectorEntries(index, DIMENSIONS, DistanceFunction.COSINE, false)
-                .entry("document-" + id, "t", null, 1, new float[DIMENSIONS]);
-        byte[] key = Layout.item(index, entry.key().hash(), entry.key().bytes());
-        WriteBatch batch = new WriteBatch();
-        if (present) {
-            batch.put(Family.ITEMS, key, entry.value().array());
-        } else {
-            batch.delete(Family.ITEMS, key);
-        }
+        VectorEntries entries = new VectorEntries(index, DIMENSIONS, DistanceFunction.COSINE, false);
+        WriteBatch batch =
+                entries.change(entries.entry("document-" + id, "t", null, 1, new float[DIMENSIONS]), present);
         store.write(batch);
         group.changed(batch);
     }

@@ -35,14 +35,14 @@ final class IndexGraphs {
         }
     }
 
-    /** Builds what is wanted, as far as there is memory to spare. Blocks for as long, which may be minutes. */
+    /**
+     * Builds one graph for each partition that wants one, as far as there is memory to spare; the next takes another
+     * search. Blocks for as long, which may be minutes.
+     */
     void build() {
         for (Partition partition : wanting) {
             try {
-                boolean more = true;
-                while (more) {
-                    more = build(partition, rows.loose(partition, partition.graphs()));
-                }
+                build(partition, rows.loose(partition, partition.graphs()));
             } catch (CancellationException released) {
                 LOG.debug("no graph of index {}: {}", index.index(), released.getMessage());
             } finally {
@@ -51,21 +51,18 @@ final class IndexGraphs {
         }
     }
 
-    /** Whether the partition has got one more. */
-    private boolean build(Partition partition, Row[] looseOrNull) {
+    private void build(Partition partition, Row[] looseOrNull) {
         if (looseOrNull == null
                 || looseOrNull.length < GraphBuilding.ROWS_MIN
                 || !memory.canSpareHeap(GraphBuilding.expectedHeapBytes(looseOrNull.length))) {
-            return false;
+            return;
         }
         partition.waitFor(SEARCHES_AFTER_FAILURE);
         Graph graph = new GraphBuilding(rows, index.distanceFunction(), looseOrNull).build();
         if (graph == null) {
             LOG.info("a graph would miss too many vectors of index {}: searches look at all", index.index());
-            return false;
+        } else {
+            partition.waitFor(rows.add(partition, graph) ? 0 : Partition.SEARCHES_AFTER_CHANGES);
         }
-        boolean added = rows.add(partition, graph);
-        partition.waitFor(added ? 0 : Partition.SEARCHES_AFTER_CHANGES);
-        return added;
     }
 }

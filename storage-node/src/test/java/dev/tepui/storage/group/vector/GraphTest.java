@@ -93,13 +93,7 @@ class GraphTest {
     }
 
     private void write(VectorEntries.Entry entry, boolean present) {
-        byte[] key = Layout.item(INDEX, entry.key().hash(), entry.key().bytes());
-        WriteBatch batch = new WriteBatch();
-        if (present) {
-            batch.put(Family.ITEMS, key, entry.value().array());
-        } else {
-            batch.delete(Family.ITEMS, key);
-        }
+        WriteBatch batch = entries.change(entry, present);
         store.write(batch);
         vectors.changed(batch);
     }
@@ -197,6 +191,18 @@ class GraphTest {
         assertThat(recall(10, null, clustered::next)).isEqualTo(1);
         assertThat(build(1)).as("at once").isZero();
         assertThat(build(Partition.SEARCHES_AFTER_CHANGES)).isGreaterThan(COUNT);
+        assertThat(recall(10, null, clustered::next)).isGreaterThanOrEqualTo(RECALL);
+    }
+
+    @Test
+    void shouldGiveNewVectorsAnotherGraphWhenTheyAreSearched() {
+        fill(DistanceFunction.COSINE, false, COUNT, clustered::next);
+        long first = build(1);
+
+        IntStream.range(COUNT, 2 * COUNT).forEach(id -> put(id, clustered.next(id)));
+
+        assertThat(build(0)).isEqualTo(first);
+        assertThat(build(1)).isGreaterThan(2 * first);
         assertThat(recall(10, null, clustered::next)).isGreaterThanOrEqualTo(RECALL);
     }
 

@@ -81,20 +81,11 @@ class GroupVectorsTest {
     }
 
     private void write(VectorEntries index, VectorEntries.Entry entry) {
-        WriteBatch batch = new WriteBatch();
-        batch.put(Family.ITEMS, key(index, entry), entry.value().array());
-        write(batch);
+        write(index.change(entry, true));
     }
 
     private void delete(VectorEntries index, int id) {
-        WriteBatch batch = new WriteBatch();
-        batch.delete(Family.ITEMS, key(index, index.entry("item" + id, "t", "red", 1, new float[DIMENSIONS])));
-        write(batch);
-    }
-
-    private static byte[] key(VectorEntries index, VectorEntries.Entry entry) {
-        return Layout.item(
-                index.schema.number(), entry.key().hash(), entry.key().bytes());
+        write(index.change(index.entry("item" + id, "t", "red", 1, new float[DIMENSIONS]), false));
     }
 
     /** As the thread that applies entries does. */

@@ -1,7 +1,10 @@
 package dev.tepui.storage.group.vector;
 
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
+import dev.tepui.storage.model.encoding.Layout;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
@@ -68,6 +71,19 @@ public final class VectorEntries {
         attributes.put("size", new AttributeValue.N(BigDecimal.valueOf(size)));
         attributes.put("v", new AttributeValue.B(bytes(vector)));
         return new Entry(keys.encode(attributes), new Bytes(ItemCodec.encode(new Item(attributes))));
+    }
+
+    /** What writes an entry, or deletes it. */
+    public WriteBatch change(Entry entry, boolean present) {
+        byte[] key =
+                Layout.item(schema.number(), entry.key().hash(), entry.key().bytes());
+        WriteBatch batch = new WriteBatch();
+        if (present) {
+            batch.put(Family.ITEMS, key, entry.value().array());
+        } else {
+            batch.delete(Family.ITEMS, key);
+        }
+        return batch;
     }
 
     /** The places of a tenant's entries. */
