@@ -3,6 +3,8 @@ package dev.tepui.e2e.bench;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.lucene.util.VectorUtil;
 
 /**
@@ -47,14 +49,14 @@ final class Embeddings {
         return all;
     }
 
-    /** For each of some vectors, the numbers of those that are nearest to it among the first so many. */
-    List<List<Long>> nearest(List<float[]> wanted, long among, int count) {
-        List<TreeMap<Float, Long>> nearest =
-                wanted.stream().map(each -> new TreeMap<Float, Long>()).toList();
-        for (long number = 0; number < among; number++) {
-            float[] vector = vector(number);
+    /** For each of some vectors, the numbers of those that are nearest to it among some others; all have length 1. */
+    static List<List<Integer>> nearest(List<float[]> wanted, IntStream among, IntFunction<float[]> vectors, int count) {
+        List<TreeMap<Float, Integer>> nearest =
+                wanted.stream().map(each -> new TreeMap<Float, Integer>()).toList();
+        for (int number : among.toArray()) {
+            float[] vector = vectors.apply(number);
             for (int i = 0; i < wanted.size(); i++) {
-                TreeMap<Float, Long> byProduct = nearest.get(i);
+                TreeMap<Float, Integer> byProduct = nearest.get(i);
                 byProduct.put(VectorUtil.dotProduct(wanted.get(i), vector), number);
                 if (byProduct.size() > count) {
                     byProduct.pollFirstEntry();

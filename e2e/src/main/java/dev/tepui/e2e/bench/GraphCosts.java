@@ -3,15 +3,9 @@ package dev.tepui.e2e.bench;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.apache.lucene.util.VectorUtil;
 
 /**
  * What a graph of near neighbours would cost in place of a look at all vectors: to build it, to search it, and to
@@ -102,26 +96,15 @@ final class GraphCosts {
             fastest = Math.min(fastest, cpuMillis() - before);
         } while (System.nanoTime() - started < size.measured().toNanos());
 
-        int right = 0;
-        for (float[] vector : wanted) {
-            Set<Integer> nearest = nearest(vectors, vector, id -> !onlyRare || isRare(id));
-            nearest.retainAll(graph.nearest(vector, NEAREST, onlyRare));
-            right += nearest.size();
+        IntStream counting = IntStream.range(0, vectors.length).filter(id -> !onlyRare || isRare(id));
+        List<List<Integer>> nearest = Embeddings.nearest(wanted, counting, id -> vectors[id], NEAREST);
+        long right = 0;
+        for (int i = 0; i < SEARCHES; i++) {
+            right += graph.nearest(wanted.get(i), NEAREST, onlyRare).stream()
+                    .filter(nearest.get(i)::contains)
+                    .count();
         }
         return String.format(Locale.ROOT, "%.2f | %.3f", fastest / SEARCHES, (double) right / (SEARCHES * NEAREST));
-    }
-
-    /** By a look at all that count. */
-    private static Set<Integer> nearest(float[][] vectors, float[] vector, IntPredicate counts) {
-        double[] products = Arrays.stream(vectors)
-                .mapToDouble(other -> VectorUtil.dotProduct(vector, other))
-                .toArray();
-        return new HashSet<>(IntStream.range(0, vectors.length)
-                .filter(counts)
-                .boxed()
-                .sorted(Comparator.comparingDouble(id -> -products[id]))
-                .limit(NEAREST)
-                .toList());
     }
 
     private static double cpuMillis() {

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -80,7 +81,8 @@ record VectorTable(String name, boolean isIndexed, Embeddings embeddings) {
         List<float[]> wanted = LongStream.range(0, PROBES)
                 .mapToObj(n -> embeddings.vector(OTHERS + n))
                 .toList();
-        List<List<Long>> nearest = embeddings.nearest(wanted, items, NEAREST);
+        List<List<Integer>> nearest =
+                Embeddings.nearest(wanted, IntStream.range(0, (int) items), embeddings::vector, NEAREST);
         long right = 0;
         for (int n = 0; n < PROBES; n++) {
             String answer = SingleRequest.send(pool, search().request(n));
