@@ -115,6 +115,9 @@ final class VectorSearch {
             }
             // Afterwards: a row that has been replaced while its graph was searched is among these.
             Row[] loose = rows.loose(partition, graphs);
+            if (loose != null && chosen.isEmpty()) {
+                return loose;
+            }
             if (loose != null) {
                 Collections.addAll(chosen, loose);
                 return chosen.toArray(Row[]::new);
