@@ -26,6 +26,9 @@ final class GraphLinks {
 
     /** Those of a complete graph of no more than {@link #NODES_MAX}. */
     GraphLinks(OnHeapHnswGraph graph) {
+        if (graph.size() > NODES_MAX) {
+            throw new IllegalArgumentException("a graph of " + graph.size() + " nodes");
+        }
         entry = graph.entryNode();
         degree = graph.maxConn();
         first = new int[graph.numLevels()][graph.size() + 1];
