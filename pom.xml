@@ -40,7 +40,6 @@
     <commons.compress.version>1.28.0</commons.compress.version>
     <cyclonedx.version>12.1.0</cyclonedx.version>
     <dax.client.version>2.0.10</dax.client.version>
-    <dynamodb.local.version>3.3.1</dynamodb.local.version>
     <dynamodb.model.version>1.0.14</dynamodb.model.version>
     <fabric8.version>7.6.1</fabric8.version>
     <guava.version>33.5.0-jre</guava.version>

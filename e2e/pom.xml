@@ -257,12 +257,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>software.amazon.dynamodb</groupId>
-      <artifactId>DynamoDBLocal</artifactId>
-      <version>${dynamodb.local.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.amazonaws</groupId>
       <artifactId>dynamodb-streams-kinesis-adapter</artifactId>
       <version>${streams.adapter.version}</version>
@@ -420,19 +414,6 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <!-- DynamoDB Local runs as a process of its own beside ours in the benchmark. -->
-            <id>dynamodb-local</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>test</includeScope>
-              <excludeGroupIds>dev.tepui</excludeGroupIds>
-              <outputDirectory>${project.build.directory}/dynamodb-local</outputDirectory>
-            </configuration>
-          </execution>
           <execution>
             <!-- make up runs from target/: the classes and this folder are its class path. -->
             <id>runtime-dependencies</id>

@@ -300,23 +300,6 @@
       <version>${jmh.version}</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- The oracle of the differential test. Last, so that it decides no version of what runs in production. -->
-      <groupId>software.amazon.dynamodb</groupId>
-      <artifactId>DynamoDBLocal</artifactId>
-      <version>${dynamodb.local.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.guava</groupId>
-          <artifactId>guava</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
@@ -402,20 +385,6 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <!-- DynamoDB Local keeps its tables in SQLite, also in memory. -->
-            <id>sqlite</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>test</includeScope>
-              <includeGroupIds>com.almworks.sqlite4java</includeGroupIds>
-              <includeTypes>so,dylib,dll</includeTypes>
-              <outputDirectory>${project.build.directory}/sqlite4java</outputDirectory>
-            </configuration>
-          </execution>
           <execution>
             <!-- A node runs from a directory of jars: the image copies it, the local cluster uses it in place. -->
             <id>runtime-libraries</id>
