@@ -17,7 +17,7 @@ final class RangesReader {
     /**
      * What has been read.
      *
-     * @param range in which range the page ends
+     * @param range the segment in which the page ends
      * @param units read units, each range for itself
      */
     record Found(PageReader.Page page, int range, double units) {}
@@ -25,14 +25,11 @@ final class RangesReader {
     private final PageReader reader;
     private final PageRequest request;
     private final IndexAccess index;
-    private final List<KeyCodec.Range> ranges;
+    private final List<SelectRanges.Range> ranges;
     private final Read.Direction direction;
     private final List<Bytes> items = new ArrayList<>();
     private final List<Bytes> wholeItems = new ArrayList<>();
     private int range;
-    /** What is being read of the range. */
-    private KeyCodec.Range current;
-
     private Map<String, AttributeValue> lastKey;
     private long bytes;
     private long fetchedBytes;
@@ -43,7 +40,7 @@ final class RangesReader {
             PageReader reader,
             PageRequest request,
             IndexAccess index,
-            List<KeyCodec.Range> ranges,
+            List<SelectRanges.Range> ranges,
             Read.Direction direction) {
         this.reader = reader;
         this.request = request;
@@ -52,35 +49,19 @@ final class RangesReader {
         this.direction = direction;
     }
 
-    /** Reads on from where another page has ended; null begins. */
+    /** Reads the page after {@code start}, or the first page if it is null. */
     CompletionStage<Found> read(StatementToken start) {
-        if (start == null) {
-            return goOn(0, ranges.get(0));
-        }
-        if (start.range() >= ranges.size()) {
-            throw StatementToken.invalid();
-        }
-        KeyCodec.Range whole = ranges.get(start.range());
-        Bytes position = position(start.lastKey());
-        if (position.compareTo(whole.from()) < 0 || position.compareTo(whole.to()) >= 0) {
-            throw StatementToken.invalid();
-        }
-        return goOn(start.range(), rest(whole, position));
-    }
-
-    /**
-     * The same of ranges in the order in which a Scan meets them: pages end and begin as those of a Scan do, whichever
-     * of the two reads the next one.
-     */
-    CompletionStage<Found> readAsScan(StatementToken start) {
         if (start != null) {
-            if (start.range() > 0) {
+            ranges.removeIf(earlier -> earlier.segment() < start.range());
+            if (ranges.isEmpty()) {
                 throw StatementToken.invalid();
             }
             Bytes position = position(start.lastKey());
-            ranges.replaceAll(range -> rest(range, position));
+            ranges.replaceAll(whole -> whole.segment() == start.range()
+                    ? new SelectRanges.Range(whole.segment(), rest(whole.positions(), position))
+                    : whole);
         }
-        return goOn(0, ranges.get(0)).thenApply(found -> new Found(found.page(), 0, found.units()));
+        return goOn(0);
     }
 
     /** What of a range comes after a position of the table or index. */
@@ -97,22 +78,22 @@ final class RangesReader {
     }
 
     /** A loop as long as pages are there at once, so that the stack does not grow. */
-    private CompletionStage<Found> goOn(int from, KeyCodec.Range first) {
+    private CompletionStage<Found> goOn(int from) {
         range = from;
-        current = first;
         while (true) {
             CompletableFuture<PageReader.Page> page = reader.read(wanted()).toCompletableFuture();
             if (!page.isDone() || page.isCompletedExceptionally()) {
-                return page.thenCompose(read -> take(read) ? end() : goOn(range + 1, ranges.get(range + 1)));
+                return page.thenCompose(read -> take(read) ? end() : goOn(range + 1));
             }
             if (take(page.join())) {
                 return end();
             }
-            current = ranges.get(++range);
+            range++;
         }
     }
 
     private PageReader.Wanted wanted() {
+        KeyCodec.Range current = ranges.get(range).positions();
         PageReader.Wanted wanted = request.from(index, current, direction);
         Long limit = wanted.limit() == null ? null : wanted.limit() - items.size();
         return new PageReader.Wanted(
@@ -127,6 +108,7 @@ final class RangesReader {
 
     /** Whether the page ends here. */
     private boolean take(PageReader.Page page) {
+        KeyCodec.Range current = ranges.get(range).positions();
         items.addAll(page.items());
         for (int i = 0; i < page.items().size(); i++) {
             Bytes whole = page.whole(i);
@@ -158,6 +140,6 @@ final class RangesReader {
     private CompletionStage<Found> end() {
         PageReader.Page page = new PageReader.Page(items, wholeItems, lastKey, bytes, fetchedUnits);
         return CompletableFuture.completedFuture(
-                new Found(page, range, Math.max(units, Capacity.readUnits(0, request.consistent()))));
+                new Found(page, ranges.get(range).segment(), Math.max(units, Capacity.readUnits(0, request.consistent()))));
     }
 }

@@ -17,10 +17,19 @@ final class SelectRanges {
 
     private SelectRanges() {}
 
-    /** At least one range; only a single one may be empty. */
-    static List<KeyCodec.Range> of(IndexAccess index, KeyPlan plan) {
+    /**
+     * One range to read.
+     *
+     * @param segment the number by which a NextToken refers to this range. Earlier releases read some statements with
+     *     fewer, wider ranges and a filter. The ranges within one of theirs share its number, so a token is valid on
+     *     every member during a rolling upgrade.
+     */
+    record Range(int segment, KeyCodec.Range positions) {}
+
+    /** Returns at least one range; only a single one may be empty. */
+    static List<Range> of(IndexAccess index, KeyPlan plan) {
         if (plan.ranges() == null) {
-            return List.of(KeyCodec.hashes(0, LAST_HASH));
+            return List.of(new Range(0, KeyCodec.hashes(0, LAST_HASH)));
         }
         List<KeyCodec.Range> ranges = new ArrayList<>();
         for (KeyPlan.Range range : plan.ranges()) {
@@ -30,10 +39,12 @@ final class SelectRanges {
             }
         }
         if (ranges.isEmpty()) {
-            return List.of(positions(index, plan.ranges().get(0)));
+            return List.of(new Range(0, positions(index, plan.ranges().get(0))));
         }
         List<KeyCodec.Range> distinct = distinct(ranges, plan.overlap());
-        return plan.order() == KeyPlan.Order.SCAN ? distinct : inOrder(index, distinct, plan.order());
+        return plan.order() == KeyPlan.Order.SCAN
+                ? distinct.stream().map(positions -> new Range(0, positions)).toList()
+                : inOrder(index, distinct, plan);
     }
 
     private static KeyCodec.Range positions(IndexAccess index, KeyPlan.Range range) {
@@ -66,16 +77,22 @@ final class SelectRanges {
     }
 
     /** Partition after partition; {@code ranges} are in the order of positions, so that each partition's are. */
-    private static List<KeyCodec.Range> inOrder(IndexAccess index, List<KeyCodec.Range> ranges, KeyPlan.Order order) {
+    private static List<Range> inOrder(IndexAccess index, List<KeyCodec.Range> ranges, KeyPlan plan) {
         NavigableMap<Bytes, List<KeyCodec.Range>> partitions = new TreeMap<>();
         for (KeyCodec.Range range : ranges) {
             Bytes partition =
                     index.codec().partitionOf(KeyCodec.Key.at(range.from()).bytes());
             partitions.computeIfAbsent(partition, first -> new ArrayList<>()).add(range);
         }
-        return (order.partitionsDown() ? partitions.descendingMap() : partitions)
-                .values().stream()
-                        .flatMap(ofOne -> (order.itemsDown() ? ofOne.reversed() : ofOne).stream())
-                        .toList();
+        KeyPlan.Order order = plan.order();
+        List<Range> ordered = new ArrayList<>();
+        int partition = 0;
+        for (List<KeyCodec.Range> ofOne : (order.partitionsDown() ? partitions.descendingMap() : partitions).values()) {
+            for (KeyCodec.Range positions : order.itemsDown() ? ofOne.reversed() : ofOne) {
+                ordered.add(new Range(plan.resumesByPartition() ? partition : ordered.size(), positions));
+            }
+            partition++;
+        }
+        return ordered;
     }
 }

@@ -5,7 +5,6 @@ import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.encoding.ItemCodec;
-import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.expression.Projection;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
@@ -51,7 +50,10 @@ record SelectReader(TableLookup tables, Groups groups) {
             PageRequest request = request(select, plan, asked);
             request.checkPaths(table);
             request.selection().checkWithin(index);
-            request.filter().checkWithin(index);
+            if (plan.ranges() != null) {
+                // As with Query and Scan, only a scan may filter on attributes that the index does not project.
+                request.filter().checkWithin(index);
+            }
             table.admission().beginRead(call, index.capacityOf());
             return found(call, index, plan, request, asked.start())
                     .thenApply(read -> new SelectPage(
@@ -77,7 +79,7 @@ record SelectReader(TableLookup tables, Groups groups) {
 
     private CompletionStage<RangesReader.Found> found(
             Call call, IndexAccess index, KeyPlan plan, PageRequest request, StatementToken start) {
-        List<KeyCodec.Range> ranges = SelectRanges.of(index, plan);
+        List<SelectRanges.Range> ranges = SelectRanges.of(index, plan);
         Optional<Map<String, AttributeValue>> key =
                 index.kind() == IndexAccess.Kind.TABLE ? plan.wholeKey(index.keys()) : Optional.empty();
         if (key.isPresent() && start == null) {
@@ -85,7 +87,7 @@ record SelectReader(TableLookup tables, Groups groups) {
         }
         Read.Direction direction = plan.order().itemsDown() ? Read.Direction.BACKWARD : Read.Direction.FORWARD;
         RangesReader reader = new RangesReader(new PageReader(groups, call), request, index, ranges, direction);
-        return plan.order() == KeyPlan.Order.SCAN ? reader.readAsScan(start) : reader.read(start);
+        return reader.read(start);
     }
 
     private CompletionStage<RangesReader.Found> item(Call call, ItemKey key, boolean consistent) {

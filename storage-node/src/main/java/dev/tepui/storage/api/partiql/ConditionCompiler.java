@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.partiql;
 
+import java.util.stream.Collectors;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ArithmeticContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.BetweenContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.CallContext;
@@ -181,7 +182,7 @@ record ConditionCompiler(Reading reading) {
         if (is.MISSING() != null) {
             return new Condition.Test(Function.ATTRIBUTE_NOT_EXISTS, List.of(operand));
         }
-        String type = is.getStop().getText().toUpperCase(Locale.ROOT);
+        String type = is.NULL() != null ? "NULL" : is.TYPE().stream().map(word -> word.getText().toUpperCase(Locale.ROOT)).collect(Collectors.joining("_"));
         String name = TYPES.get(type);
         if (name == null) {
             throw unsupportedType(type, is);
@@ -238,7 +239,7 @@ record ConditionCompiler(Reading reading) {
         }
         if (primary.exists() != null) {
             throw new ExpressionException("Unsupported token in expression: SELECT"
-                    + Reading.at(primary.exists().select().getStart()));
+                    + Reading.at(Reading.subquery(primary.exists()).getStart()));
         }
         List<ConditionContext> inner = primary.parentheses().condition();
         if (inner.size() > 1) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.partiql;
 
+import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.api.partiql.KeyPlan.Overlap;
 import dev.tepui.storage.api.partiql.KeyPlan.Range;
 import dev.tepui.storage.model.expression.Condition;
@@ -7,47 +8,81 @@ import dev.tepui.storage.model.expression.KeyCondition.KeyAttribute;
 import dev.tepui.storage.model.expression.KeyCondition.Keys;
 import dev.tepui.storage.model.expression.Paths;
 import dev.tepui.storage.model.item.AttributeValue;
-import dev.tepui.storage.model.item.SortCondition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * The keys that a WHERE clause names. It does when one of its parts says what the partition key is, or when one is an
- * OR of which every branch does.
+ * The key ranges of a WHERE clause. A clause has ranges when one of its conjuncts fixes the partition key, or when
+ * every branch of an OR does.
  *
- * @param areScattered whether branches differ in more than the partition key
- * @param filter what the ranges do not say, or null
+ * @param filter the conditions that the ranges do not express, or null
  */
-record KeyBranches(List<Range> ranges, Overlap overlap, boolean areScattered, Condition filter) {
-    /** Null when the clause, which may be null, does not say what the partition key is, or names too many keys. */
+record KeyBranches(List<Range> ranges, Overlap overlap, Form form, Condition filter) {
+    /** The form of the clause that the ranges come from. */
+    enum Form {
+        /** Every partition has the same range, or the same list of sort keys. */
+        UNIFORM,
+        /** Every partition has the same ranges, one for each branch of an OR on the sort key. */
+        SORT_KEY_BRANCHES,
+        /** The branches of an OR differ in more than the partition key. */
+        SCATTERED
+    }
+
+    /**
+     * Returns null when the statement needs a scan.
+     *
+     * @param where null when there is no WHERE clause
+     */
     static KeyBranches of(Condition where, Keys keys) {
         KeyAttribute partition = keys.partition().get(0);
         KeyAttribute sort = keys.sort().isEmpty() ? null : keys.sort().get(0);
         List<Condition> parts = KeyConjuncts.of(where);
-        Branch whole = Branch.of(parts, partition, sort);
+        Branch whole = Branch.of(parts, partition, sort, true);
         if (whole != null) {
-            return new KeyBranches(whole.ranges, whole.overlap, false, KeyConjuncts.join(whole.rest));
+            return new KeyBranches(whole.ranges, whole.overlap, whole.form, KeyConjuncts.join(whole.rest))
+                    .validated(whole.isPlain, partition, sort);
         }
         List<List<Condition>> alternatives = alternatives(parts, partition.name());
         if (alternatives == null) {
             return null;
         }
         List<Range> ranges = new ArrayList<>();
-        Overlap overlap = Overlap.REFUSED;
+        boolean isPlain = true;
         boolean isExact = true;
         for (List<Condition> alternative : alternatives) {
-            Branch branch = Branch.of(alternative, partition, sort);
+            Branch branch = Branch.of(alternative, partition, sort, false);
             if (branch == null || ranges.size() + branch.ranges.size() > KeyPlan.RANGES_MAX) {
                 return null;
             }
             ranges.addAll(branch.ranges);
             isExact &= branch.rest.isEmpty();
-            if (!branch.isPlain(alternative, partition, sort)) {
-                overlap = Overlap.ALLOWED;
-            }
+            isPlain &= branch.isPlain;
         }
-        return new KeyBranches(ranges, overlap, true, isExact ? null : where);
+        Overlap overlap = isPlain ? Overlap.REFUSED : Overlap.ALLOWED;
+        return new KeyBranches(ranges, overlap, Form.SCATTERED, isExact ? null : where)
+                .validated(isPlain, partition, sort);
+    }
+
+    /**
+     * DynamoDB validates key values only in plain branches and scans for all other clauses. So a value that its key
+     * attribute cannot have is an error in a plain clause, and otherwise the result is null.
+     */
+    private KeyBranches validated(boolean isPlain, KeyAttribute partition, KeyAttribute sort) {
+        String problem = ranges.stream()
+                .flatMap(range -> Stream.concat(
+                        Stream.of(range.partition()).map(value -> KeyConjuncts.problem(value, partition)),
+                        range.conditions().stream()
+                                .flatMap(condition -> condition.sortValues().stream())
+                                .map(value -> KeyConjuncts.problem(value, sort))))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        if (problem != null && isPlain) {
+            throw new ExpressionException(problem);
+        }
+        return problem == null ? this : null;
     }
 
     /**
@@ -90,64 +125,44 @@ record KeyBranches(List<Range> ranges, Overlap overlap, boolean areScattered, Co
                 .toList();
     }
 
-    /** What conditions that must all hold say about the key; {@code rest} are those that the ranges do not say. */
-    private record Branch(List<Range> ranges, Overlap overlap, List<Condition> rest) {
-        static Branch of(List<Condition> parts, KeyAttribute partition, KeyAttribute sort) {
+    /**
+     * The key ranges of a conjunction.
+     *
+     * @param rest the conjuncts that the ranges do not express
+     * @param isPlain whether each range has at most one sort key condition, and {@code rest} names no key attribute
+     */
+    private record Branch(List<Range> ranges, Overlap overlap, Form form, List<Condition> rest, boolean isPlain) {
+        /**
+         * Returns null when the conjuncts do not fix the partition key.
+         *
+         * @param splitsOr whether an OR on the sort key becomes ranges; otherwise it remains a filter
+         */
+        static Branch of(List<Condition> parts, KeyAttribute partition, KeyAttribute sort, boolean splitsOr) {
             List<Condition> rest = new ArrayList<>(parts);
-            Points partitions = Points.take(rest, partition, KeyPlan.RANGES_MAX);
+            KeyPoints partitions = KeyPoints.take(rest, partition, KeyPlan.RANGES_MAX);
             if (partitions == null) {
                 return null;
             }
-            List<List<SortCondition>> sorts = sorts(rest, sort, KeyPlan.RANGES_MAX / partitions.values.size());
+            int max = KeyPlan.RANGES_MAX / partitions.values().size();
+            SortKeyRanges sorts = SortKeyRanges.take(rest, sort, max, splitsOr);
             List<Range> ranges = new ArrayList<>();
-            for (AttributeValue value : partitions.values) {
-                sorts.forEach(conditions -> ranges.add(new Range(value, conditions)));
+            for (AttributeValue value : partitions.values()) {
+                sorts.ranges().forEach(conditions -> ranges.add(new Range(value, conditions)));
             }
-            return new Branch(ranges, partitions.overlap, rest);
-        }
-
-        private static List<List<SortCondition>> sorts(List<Condition> rest, KeyAttribute sort, int max) {
-            if (sort == null) {
-                return List.of(List.of());
-            }
-            Points points = Points.take(rest, sort, max);
-            if (points == null) {
-                return List.of(KeyConjuncts.takeRanges(rest, sort));
-            }
-            return points.values.stream()
-                    .distinct()
-                    .map(value -> List.<SortCondition>of(new SortCondition.Equal(value)))
-                    .toList();
-        }
-
-        /** Whether there is at most one condition on the sort key, and the ranges say all that is said of keys. */
-        boolean isPlain(List<Condition> parts, KeyAttribute partition, KeyAttribute sort) {
-            return rest.stream().noneMatch(part -> isAbout(part, partition) || isAbout(part, sort))
-                    && parts.stream().filter(part -> isAbout(part, sort)).count() <= 1;
+            boolean isPlain = rest.stream().noneMatch(part -> isAbout(part, partition) || isAbout(part, sort))
+                    && sorts.ranges().stream().allMatch(conditions -> conditions.size() <= 1);
+            boolean rejectsOverlap = sorts.areBranches() ? isPlain : partitions.areBranches();
+            return new Branch(
+                    ranges,
+                    rejectsOverlap ? Overlap.REFUSED : Overlap.ALLOWED,
+                    sorts.areBranches() ? Form.SORT_KEY_BRANCHES : Form.UNIFORM,
+                    rest,
+                    isPlain);
         }
 
         private static boolean isAbout(Condition part, KeyAttribute keyOrNull) {
             return keyOrNull != null
                     && Paths.of(part).stream().anyMatch(path -> path.attribute().equals(keyOrNull.name()));
-        }
-    }
-
-    /** The values that a key attribute must have one of. */
-    private record Points(List<AttributeValue> values, Overlap overlap) {
-        /** Takes the first part that tells them, and not more than {@code max}, out of {@code parts}; null if none. */
-        static Points take(List<Condition> parts, KeyAttribute key, int max) {
-            for (Condition part : parts) {
-                Optional<List<AttributeValue>> found = KeyConjuncts.points(part, key.name());
-                if (found.isPresent()) {
-                    found.get().forEach(value -> KeyConjuncts.check(value, key));
-                    if (found.get().size() > max) {
-                        return null;
-                    }
-                    parts.remove(part);
-                    return new Points(found.get(), part instanceof Condition.Or ? Overlap.REFUSED : Overlap.ALLOWED);
-                }
-            }
-            return null;
         }
     }
 }

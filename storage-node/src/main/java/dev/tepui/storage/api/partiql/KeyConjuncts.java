@@ -3,7 +3,6 @@ package dev.tepui.storage.api.partiql;
 import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.expression.Function;
-import dev.tepui.storage.model.expression.KeyCondition;
 import dev.tepui.storage.model.expression.KeyCondition.KeyAttribute;
 import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.item.AttributeValue;
@@ -104,7 +103,6 @@ final class KeyConjuncts {
         List<SortCondition> ranges = new ArrayList<>();
         for (Condition part : List.copyOf(parts)) {
             range(part, key.name()).ifPresent(condition -> {
-                new KeyCondition(List.of(), List.of(), condition).sortValues().forEach(value -> check(value, key));
                 ranges.add(condition);
                 parts.remove(part);
             });
@@ -165,13 +163,20 @@ final class KeyConjuncts {
      * @throws ExpressionException with DynamoDB's text
      */
     static void check(AttributeValue value, KeyAttribute key) {
+        String problem = problem(value, key);
+        if (problem != null) {
+            throw new ExpressionException(problem);
+        }
+    }
+
+    /** Returns DynamoDB's error message for a value that the key attribute cannot have, otherwise null. */
+    static String problem(AttributeValue value, KeyAttribute key) {
         if (!value.typeName().equals(key.type())) {
-            throw new ExpressionException(
-                    "Key attribute's data type should match its data type in table's schema: Key " + key.name());
+            return "Key attribute's data type should match its data type in table's schema: Key " + key.name();
         }
         boolean emptyText = value instanceof AttributeValue.S(var text) && text.isEmpty();
-        if (emptyText || value instanceof AttributeValue.B(var bytes) && bytes.array().length == 0) {
-            throw new ExpressionException(key.emptyValueText(emptyText ? "string" : "binary"));
-        }
+        return emptyText || value instanceof AttributeValue.B(var bytes) && bytes.array().length == 0
+                ? key.emptyValueText(emptyText ? "string" : "binary")
+                : null;
     }
 }

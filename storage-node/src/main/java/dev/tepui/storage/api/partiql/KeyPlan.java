@@ -20,8 +20,9 @@ import java.util.TreeMap;
  * @param overlap whether ranges may have keys in common
  * @param filter what is not said by the ranges, or null
  * @param order in which the ranges are to be read
+ * @param resumesByPartition whether a NextToken counts partitions instead of ranges
  */
-public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Order order) {
+public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Order order, boolean resumesByPartition) {
     /** Fifty partitions of a hundred sort keys each: DynamoDB allows no more in lists of IN. */
     static final int RANGES_MAX = 5_000;
 
@@ -91,10 +92,10 @@ public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Ord
                 throw new ExpressionException("Must have at least one non-optional hash key condition in WHERE clause"
                         + " when using ORDER BY clause.");
             }
-            return new KeyPlan(null, Overlap.ALLOWED, select.where(), Order.SCAN);
+            return new KeyPlan(null, Overlap.ALLOWED, select.where(), Order.SCAN, false);
         }
-        boolean scattered = branches.areScattered() && select.order().isEmpty();
-        return new KeyPlan(branches.ranges(), branches.overlap(), branches.filter(), scattered ? Order.SCAN : order);
+        boolean scattered = branches.form() == KeyBranches.Form.SCATTERED && select.order().isEmpty();
+        return new KeyPlan(branches.ranges(), branches.overlap(), branches.filter(), scattered ? Order.SCAN : order, branches.form() == KeyBranches.Form.SORT_KEY_BRANCHES);
     }
 
     /** The attributes of the only key that is wanted; empty when there may be others. */

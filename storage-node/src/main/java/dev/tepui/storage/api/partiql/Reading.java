@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.partiql;
 
+import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ExistsContext;
+import dev.tepui.storage.api.partiql.grammar.PartiQLParser.SelectContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ArithmeticContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.CallContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ComparisonContext;
@@ -57,7 +59,18 @@ record Reading(Parameters parameters) {
         if (function == null) {
             throw new ExpressionException("Unrecognized function: " + name(call) + at(call.getStart()));
         }
+        if (call.STAR() != null) {
+            throw SyntaxErrors.refusal("Unexpected term");
+        }
         return function;
+    }
+
+    /** Returns the SELECT of an EXISTS. With any other argument, EXISTS is a function that DynamoDB does not have. */
+    static SelectContext subquery(ExistsContext exists) {
+        if (exists.select() == null) {
+            throw new ExpressionException("Unrecognized function: exists" + at(exists.getStart()));
+        }
+        return exists.select();
     }
 
     /** What is between quotes, in which a quote is written twice. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.partiql;
 
+import dev.tepui.storage.api.partiql.grammar.PartiQLParser.AliasContext;
 import dev.tepui.storage.api.partiql.ParsedStatement.Subject;
 import dev.tepui.storage.api.partiql.Statement.Returning;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ColumnContext;
@@ -94,7 +95,7 @@ final class StatementCompiler {
         if (signed.primary().exists() == null) {
             throw unsupported(Literals.kind(signed.primary()));
         }
-        return new Statement.Exists(select(signed.primary().exists().select()));
+        return new Statement.Exists(select(Reading.subquery(signed.primary().exists())));
     }
 
     private static ExpressionException unsupported(String operation) {
@@ -211,7 +212,7 @@ final class StatementCompiler {
     }
 
     private Statement update(UpdateContext context) {
-        String table = table(context.target());
+        String table = table(context.target(), context.alias());
         return new Statement.Change(
                 table,
                 new UpdateCompiler(reading).update(context.clause()),
@@ -220,7 +221,7 @@ final class StatementCompiler {
     }
 
     private Statement delete(DeleteContext context) {
-        String table = table(context.target());
+        String table = table(context.target(), context.alias());
         Returning returning = returning(context.returning());
         if (returning != Returning.NOTHING && returning != Returning.ALL_OLD) {
             throw new ExpressionException("Invalid returning clause: RETURNING "
@@ -230,7 +231,10 @@ final class StatementCompiler {
         return new Statement.Delete(table, where(context.where()), returning);
     }
 
-    private String table(TargetContext target) {
+    private String table(TargetContext target, AliasContext alias) {
+        if (alias != null) {
+            throw new ExpressionException(ALIASES);
+        }
         if (target.symbol().size() > 1) {
             throw new ExpressionException("This operation is not supported on an index");
         }

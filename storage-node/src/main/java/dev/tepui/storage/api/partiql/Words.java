@@ -10,15 +10,15 @@ import org.antlr.v4.runtime.Token;
 
 /** Tells words apart that a lexer cannot, since that takes the tokens beside them. */
 final class Words {
-    /**
-     * What may stand after IS. Source: those that the parser of DynamoDB Local takes, and INT4, which the service does.
-     */
+    /** The type names that may follow IS. */
     private static final Set<String> TYPES = Set.of("""
-            BAG BLOB BOOL BOOLEAN CHAR CHARACTER CLOB DATE DEC DECIMAL FLOAT INT INT4 INTEGER LIST NUMERIC REAL SEXP
-            SMALLINT STRING STRUCT SYMBOL TIME TIMESTAMP TUPLE VARCHAR
+            BAG BIGINT BLOB BOOL BOOLEAN CHAR CHARACTER CLOB DATE DEC DECIMAL FLOAT INT INT2 INT4 INT8 INTEGER INTEGER2
+            INTEGER4 INTEGER8 LIST NUMERIC REAL SEXP SMALLINT STRING STRUCT SYMBOL TIME TIMESTAMP TUPLE VARCHAR
             """.strip().split("\\s+"));
 
-    /** Reserved words that are functions before a parenthesis. Source: as above. */
+    private static final Set<String> TWO_WORD_TYPES = Set.of("DOUBLE PRECISION", "CHARACTER VARYING");
+
+    /** Reserved words that are functions before a parenthesis. */
     private static final Set<String> FUNCTIONS = Set.of("""
             AVG BAG CHAR_LENGTH COALESCE COUNT LIST LOWER MAX MIN NULLIF SEXP SIZE SUM TRIM UPPER VALUES
             """.strip().split("\\s+"));
@@ -40,7 +40,9 @@ final class Words {
         boolean isWord = token.getType() == PartiQLLexer.WORD;
         String word = token.getText().toUpperCase(Locale.ROOT);
         boolean isReserved = isWord && ReservedWords.contains(word);
-        if (isWord && TYPES.contains(word) && followsIs(tokens, position)) {
+        if (isWord && TYPES.contains(word) && followsIs(tokens, position)
+                || beginsTwoWordType(tokens, position)
+                || beginsTwoWordType(tokens, position - 1)) {
             return PartiQLParser.TYPE;
         }
         boolean isStep = position > 0 && tokens.get(position - 1).getType() == PartiQLLexer.DOT;
@@ -49,6 +51,12 @@ final class Words {
             return PartiQLParser.FUNCTION;
         }
         return isReserved ? PartiQLParser.RESERVED : token.getType();
+    }
+
+    private static boolean beginsTwoWordType(List<Token> tokens, int position) {
+        return followsIs(tokens, position)
+                && TWO_WORD_TYPES.contains(
+                        (tokens.get(position).getText() + " " + tokens.get(position + 1).getText()).toUpperCase(Locale.ROOT));
     }
 
     private static boolean followsIs(List<Token> tokens, int position) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.operation;
 
+import java.math.BigDecimal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
@@ -157,6 +158,33 @@ class SelectPagingTest {
         } while (!token.isEmpty());
     }
 
+    @Test
+    void shouldSkipTheKeysBetweenTheBranchesOfASortKeyCondition() {
+        String statement = "SELECT r FROM orders WHERE h = 'a' AND (r BETWEEN -1 AND 0 OR r BETWEEN 2 AND 2)";
+
+        String first = select(statement, ",\"Limit\":1");
+        String second = select(statement, ",\"Limit\":1" + token(first));
+
+        assertThat(keys(first)).containsExactly("0");
+        assertThat(keys(second)).containsExactly("2");
+        assertThat(token(second)).isEmpty();
+    }
+
+    /** Earlier releases read each partition as one range, so their tokens count partitions. */
+    @Test
+    void shouldExchangeTokensForSortKeyBranchesWithEarlierReleases() {
+        String statement = "SELECT r FROM orders" + WHERE + " AND (r <= 1 OR r BETWEEN 12 AND 13 OR r > 22)";
+        StatementText text = new StatementText(statement, List.of());
+        Map<String, AttributeValue> betweenBranches =
+                Map.of("h", new AttributeValue.S("b"), "r", new AttributeValue.N(BigDecimal.valueOf(9)));
+        String earlier = new StatementToken(1, betweenBranches).text(text);
+
+        String page = select(statement, ",\"Limit\":3,\"NextToken\":\"" + earlier + "\"");
+
+        assertThat(keys(page)).containsExactly("12", "13", "23");
+        assertThat(StatementToken.of(token(page).split("\"")[3], text).range()).isEqualTo(2);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             h = 'a' AND r = 1                              | 1 | false | 0.5
@@ -167,6 +195,8 @@ class SelectPagingTest {
             h = 'a' AND r BETWEEN 1 AND 2                  | 2 | false | 0.5
             h = 'a' AND r >= 1 ORDER BY r DESC             | 7 | false | 0.5
             h = 'a' AND r > 1 ORDER BY r DESC              | 6 | true  | 0.5
+            h = 'a' AND (r < 2 OR r > 2)                   | 9 | false | 1.0
+            h = 'a' AND (r < 0 OR r > 8)                   | 9 | false | 1.0
             h = 'a'                                        | 8 | true  | 0.5
             (h = 'a' AND r = 1) OR (h = 'a' AND r = 2)     | 2 | false | 1.0
             (h = 'a' AND r = 1) OR (h = 'b' AND r = 9)     | 1 | true  | 0.5
@@ -197,6 +227,9 @@ class SelectPagingTest {
             (h = 'a' AND r <> 1) OR (h = 'a' AND r = 2)            | false
             (h = 'a' AND NOT r = 1) OR (h = 'a' AND r = 2)         | false
             (h = 'a' AND r > 1 AND r < 5) OR (h = 'a' AND r = 2)   | false
+            h = 'a' AND (r > 1 OR r = 2)                           | true
+            h = 'a' AND (r > 1 OR r = 1)                           | false
+            h = 'a' AND (r > 1 AND r < 5 OR r = 2)                 | false
             h = 'a' AND (p = 1 OR p = 1)                           | false
             h IN ['a', 'a'] AND r IN [1, 1]                        | false
             """)

@@ -159,8 +159,9 @@ class SelectPropertyTest {
 
     private static boolean shareKey(Condition left, Condition right, String sortKey) {
         return PARTITIONS.stream()
-                .anyMatch(partition -> IntStream.range(-1, 20)
-                        .mapToObj(sort -> Map.of("h", text(partition), sortKey, number(sort)))
+                .anyMatch(partition -> IntStream.range(-2, 40)
+                        .mapToObj(halves -> new AttributeValue.N(BigDecimal.valueOf(halves * 5L, 1).stripTrailingZeros()))
+                        .map(sort -> Map.of("h", text(partition), sortKey, sort))
                         .anyMatch(key -> mayHold(left, key) && mayHold(right, key)));
     }
 
@@ -204,7 +205,7 @@ class SelectPropertyTest {
     }
 
     private Condition part() {
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(14)) {
             case 0, 1, 2 -> compare("h", Condition.Comparator.EQUAL, partition());
             case 3 -> new Condition.In(path("h"), List.of(value(partition()), value(partition())));
             case 4 ->
@@ -222,8 +223,14 @@ class SelectPropertyTest {
                 new Condition.In(
                         path(anyNumber()), List.of(value(number(random.nextInt(6))), value(number(random.nextInt(6)))));
             case 10 -> new Condition.Test(Function.ATTRIBUTE_NOT_EXISTS, List.of(path("p")));
+            case 11, 12 -> new Condition.Or(sortKeyBranch(), sortKeyBranch());
             default -> new Condition.Not(new Condition.Or(part(), part()));
         };
+    }
+
+    private Condition sortKeyBranch() {
+        Condition range = compare("r", comparator(), number(random.nextInt(10)));
+        return random.nextInt(3) > 0 ? range : new Condition.And(range, part());
     }
 
     private Condition compare(String name, Condition.Comparator comparator, AttributeValue value) {

@@ -65,8 +65,8 @@ insert
     ;
 
 update
-    : UPDATE target clause+ where? returning?
-    | FROM target where? clause+ returning?
+    : UPDATE target alias? clause+ where? returning?
+    | FROM target alias? where? clause+ returning?
     ;
 
 clause
@@ -79,11 +79,11 @@ assignment
     ;
 
 delete
-    : DELETE FROM target where? returning?
+    : DELETE FROM target alias? where? returning?
     ;
 
 exists
-    : EXISTS LPAREN select RPAREN
+    : EXISTS LPAREN (select | condition) RPAREN
     ;
 
 returning
@@ -115,7 +115,7 @@ relation
     | NOT? BETWEEN arithmetic AND arithmetic                                                        # between
     | NOT? IN arithmetic                                                                            # in
     | NOT? LIKE arithmetic                                                                          # like
-    | IS NOT? (NULL | MISSING | TYPE)                                                               # is
+    | IS NOT? (NULL | MISSING | TYPE+)                                                              # is
     ;
 
 arithmetic
@@ -140,7 +140,7 @@ parentheses
     ;
 
 call
-    : FUNCTION LPAREN (condition (COMMA condition)*)? RPAREN
+    : FUNCTION LPAREN (STAR | condition (COMMA condition)*)? RPAREN
     ;
 
 path
