@@ -139,7 +139,7 @@ final class RangesReader {
 
     private CompletionStage<Found> end() {
         PageReader.Page page = new PageReader.Page(items, wholeItems, lastKey, bytes, fetchedUnits);
-        return CompletableFuture.completedFuture(
-                new Found(page, ranges.get(range).segment(), Math.max(units, Capacity.readUnits(0, request.consistent()))));
+        return CompletableFuture.completedFuture(new Found(
+                page, ranges.get(range).segment(), Math.max(units, Capacity.readUnits(0, request.consistent()))));
     }
 }

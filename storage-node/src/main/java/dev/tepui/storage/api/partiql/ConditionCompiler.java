@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.partiql;
 
-import java.util.stream.Collectors;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ArithmeticContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.BetweenContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.CallContext;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Makes conditions of expressions of WHERE clauses. */
 record ConditionCompiler(Reading reading) {
@@ -182,7 +182,11 @@ record ConditionCompiler(Reading reading) {
         if (is.MISSING() != null) {
             return new Condition.Test(Function.ATTRIBUTE_NOT_EXISTS, List.of(operand));
         }
-        String type = is.NULL() != null ? "NULL" : is.TYPE().stream().map(word -> word.getText().toUpperCase(Locale.ROOT)).collect(Collectors.joining("_"));
+        String type = is.NULL() != null
+                ? "NULL"
+                : is.TYPE().stream()
+                        .map(word -> word.getText().toUpperCase(Locale.ROOT))
+                        .collect(Collectors.joining("_"));
         String name = TYPES.get(type);
         if (name == null) {
             throw unsupportedType(type, is);

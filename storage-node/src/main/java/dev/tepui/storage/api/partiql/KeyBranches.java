@@ -1,9 +1,9 @@
 package dev.tepui.storage.api.partiql;
 
-import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.api.partiql.KeyPlan.Overlap;
 import dev.tepui.storage.api.partiql.KeyPlan.Range;
 import dev.tepui.storage.model.expression.Condition;
+import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.expression.KeyCondition.KeyAttribute;
 import dev.tepui.storage.model.expression.KeyCondition.Keys;
 import dev.tepui.storage.model.expression.Paths;

@@ -94,8 +94,14 @@ public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Ord
             }
             return new KeyPlan(null, Overlap.ALLOWED, select.where(), Order.SCAN, false);
         }
-        boolean scattered = branches.form() == KeyBranches.Form.SCATTERED && select.order().isEmpty();
-        return new KeyPlan(branches.ranges(), branches.overlap(), branches.filter(), scattered ? Order.SCAN : order, branches.form() == KeyBranches.Form.SORT_KEY_BRANCHES);
+        boolean scattered =
+                branches.form() == KeyBranches.Form.SCATTERED && select.order().isEmpty();
+        return new KeyPlan(
+                branches.ranges(),
+                branches.overlap(),
+                branches.filter(),
+                scattered ? Order.SCAN : order,
+                branches.form() == KeyBranches.Form.SORT_KEY_BRANCHES);
     }
 
     /** The attributes of the only key that is wanted; empty when there may be others. */

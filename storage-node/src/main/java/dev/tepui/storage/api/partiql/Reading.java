@@ -1,7 +1,5 @@
 package dev.tepui.storage.api.partiql;
 
-import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ExistsContext;
-import dev.tepui.storage.api.partiql.grammar.PartiQLParser.SelectContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ArithmeticContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.CallContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ComparisonContext;
@@ -9,9 +7,11 @@ import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ConditionContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ConjunctionContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ElementContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.EntryContext;
+import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ExistsContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.NegationContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.PathContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.PrimaryContext;
+import dev.tepui.storage.api.partiql.grammar.PartiQLParser.SelectContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.SignedContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.StepContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.SymbolContext;

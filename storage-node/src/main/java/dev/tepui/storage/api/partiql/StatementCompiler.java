@@ -1,8 +1,8 @@
 package dev.tepui.storage.api.partiql;
 
-import dev.tepui.storage.api.partiql.grammar.PartiQLParser.AliasContext;
 import dev.tepui.storage.api.partiql.ParsedStatement.Subject;
 import dev.tepui.storage.api.partiql.Statement.Returning;
+import dev.tepui.storage.api.partiql.grammar.PartiQLParser.AliasContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ColumnContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ConditionContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.DeleteContext;

@@ -55,8 +55,9 @@ final class Words {
 
     private static boolean beginsTwoWordType(List<Token> tokens, int position) {
         return followsIs(tokens, position)
-                && TWO_WORD_TYPES.contains(
-                        (tokens.get(position).getText() + " " + tokens.get(position + 1).getText()).toUpperCase(Locale.ROOT));
+                && TWO_WORD_TYPES.contains((tokens.get(position).getText() + " "
+                                + tokens.get(position + 1).getText())
+                        .toUpperCase(Locale.ROOT));
     }
 
     private static boolean followsIs(List<Token> tokens, int position) {

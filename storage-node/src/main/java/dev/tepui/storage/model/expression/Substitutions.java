@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.expression;
 
+import dev.tepui.storage.model.item.AttributeNames;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.ItemSize;
 import java.util.LinkedHashSet;
@@ -19,12 +20,6 @@ public final class Substitutions {
 
     /** All names, or all values, with their placeholders. Source: DynamoDB's limits. */
     private static final int TOTAL_MAX_BYTES = 2 << 20;
-
-    /** Longest name. Source: DynamoDB's limits. */
-    private static final int NAME_MAX_BYTES = 65_535;
-
-    /** A character takes no more in UTF-8. */
-    private static final int CHARACTER_MAX_BYTES = 3;
 
     private final Map<String, String> names;
     private final Map<String, AttributeValue> values;
@@ -123,13 +118,9 @@ public final class Substitutions {
     }
 
     private static void checkName(String placeholder, String name) {
-        if (name.isEmpty()) {
-            throw new ExpressionException(
-                    NAMES + " contains invalid value: Empty attribute name for key " + placeholder);
-        }
-        if (name.length() > NAME_MAX_BYTES / CHARACTER_MAX_BYTES && ItemSize.utf8Length(name) > NAME_MAX_BYTES) {
-            throw new ExpressionException(NAMES + " contains invalid value: Attribute name is too large, must be less"
-                    + " than " + (NAME_MAX_BYTES + 1) + " bytes for key " + placeholder);
+        String problem = AttributeNames.problem(name);
+        if (problem != null) {
+            throw new ExpressionException(NAMES + " contains invalid value: " + problem + " for key " + placeholder);
         }
     }
 

@@ -2,9 +2,9 @@ package dev.tepui.storage.wire.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.tepui.storage.model.item.AttributeNames;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.item.NumberFormatProblem;
 import dev.tepui.storage.model.item.Numbers;
 import dev.tepui.storage.model.item.SetOrder;
@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,12 +32,6 @@ import java.util.stream.Stream;
  * on. For one request, one thread.
  */
 final class AttributeValueReader {
-    /** Longest name of an attribute. Source: DynamoDB's limits. */
-    private static final int NAME_MAX_BYTES = 65_535;
-
-    /** A character takes no more in UTF-8. */
-    private static final int CHARACTER_MAX_BYTES = 3;
-
     /** So many lists and maps that hold each other are more than the service's newer reader can represent. */
     private static final int OLDER_READER_LEVELS = 63;
 
@@ -154,7 +149,7 @@ final class AttributeValueReader {
         }
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
-            String name = parser.currentName();
+            String name = WireTypes.name(parser);
             checkName(name);
             parser.nextToken();
             values.put(name, read(parser, outside, room));
@@ -164,11 +159,7 @@ final class AttributeValueReader {
 
     /** Looks at the name of an attribute, or of what is in one. */
     void checkName(String name) {
-        if (name.isEmpty()) {
-            refuseName("Empty attribute name");
-        } else if (name.length() > NAME_MAX_BYTES / CHARACTER_MAX_BYTES && ItemSize.utf8Length(name) > NAME_MAX_BYTES) {
-            refuseName("Attribute name is too large, must be less than " + (NAME_MAX_BYTES + 1) + " bytes");
-        }
+        nameProblem = nameProblem == null ? AttributeNames.problem(name) : nameProblem;
     }
 
     private List<AttributeValue> readList(JsonParser parser, int outside, int room) throws IOException {
@@ -194,20 +185,21 @@ final class AttributeValueReader {
         if (texts.isEmpty()) {
             return refuse(INVALID + "An string set  may not be empty", set);
         }
-        return new HashSet<>(texts).size() < texts.size()
-                ? refuse(INVALID + "Input collection " + upToRepetition(texts) + " contains duplicates.", set)
-                : set;
+        if (new HashSet<>(texts).size() == texts.size()) {
+            return set;
+        }
+        String shown = upToRepetition(texts, SetOrder::compare).collect(Collectors.joining("\", \"", "[\"", "\"]"));
+        return refuse(INVALID + "Input collection " + shown + " contains duplicates.", set);
     }
 
-    /** As the service shows a set with duplicates: in order up to the first repetition, the rest as it was sent. */
-    private static String upToRepetition(List<String> texts) {
-        TreeSet<String> distinct = new TreeSet<>(SetOrder::compare);
+    /** Orders a set with duplicates as DynamoDB prints it: sorted up to the first duplicate, then as it was sent. */
+    private static <T> Stream<T> upToRepetition(List<T> members, Comparator<T> order) {
+        TreeSet<T> distinct = new TreeSet<>(order);
         int repetition = 0;
-        while (distinct.add(texts.get(repetition))) {
+        while (distinct.add(members.get(repetition))) {
             repetition++;
         }
-        return Stream.concat(distinct.stream(), texts.stream().skip(repetition))
-                .collect(Collectors.joining("\", \"", "[\"", "\"]"));
+        return Stream.concat(distinct.stream(), members.stream().skip(repetition));
     }
 
     private AttributeValue numberSet(JsonParser parser) throws IOException {
@@ -249,10 +241,10 @@ final class AttributeValueReader {
             return set;
         }
         // The missing spaces are the service's.
-        String sent = binaries.stream()
+        String shown = upToRepetition(binaries, Bytes::compareTo)
                 .map(bytes -> Base64.getEncoder().encodeToString(bytes.array()))
                 .collect(Collectors.joining("\",\"", "[\"", "\"]"));
-        return refuse(INVALID + "Input collection " + sent + "of type BS contains duplicates.", set);
+        return refuse(INVALID + "Input collection " + shown + "of type BS contains duplicates.", set);
     }
 
     private static void startList(JsonParser parser) {
@@ -272,10 +264,6 @@ final class AttributeValueReader {
             refuse(e.getMessage(), null);
             return BigDecimal.ZERO;
         }
-    }
-
-    private void refuseName(String text) {
-        nameProblem = nameProblem == null ? text : nameProblem;
     }
 
     /** Notes a text and returns what takes the value's place. */

@@ -29,7 +29,6 @@ import java.util.Map;
  * <p>Safe for any thread; does not block.
  */
 public final class RequestReader {
-    private static final String START_KEY = "ExclusiveStartKey";
     /** An item is a map itself: its attributes may have one level less than a value that stands alone. */
     private static final int IN_ITEM = ItemSize.NESTING_MAX - 1;
 
@@ -252,7 +251,7 @@ public final class RequestReader {
             boolean attributes = shape.isAttributeMap();
             Map<String, Object> map = new LinkedHashMap<>();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
+                String name = WireTypes.name(parser);
                 JsonToken token = parser.nextToken();
                 if (attributes) {
                     map.put(name, attributeValue(parser, shape.element(), member, name));
@@ -281,15 +280,10 @@ public final class RequestReader {
         }
 
         private String inWordsOf(String member, String problem) {
-            return switch (member) {
-                case EXPRESSION_VALUES ->
-                    tooDeepFor == null
-                            ? problem
-                            : "ExpressionAttributeValues contains invalid value: " + AttributeValueReader.TOO_DEEP
-                                    + " for key " + tooDeepFor;
-                case START_KEY -> "The provided starting key is invalid: " + problem;
-                default -> problem;
-            };
+            return tooDeepFor == null || !member.equals(EXPRESSION_VALUES)
+                    ? problem
+                    : "ExpressionAttributeValues contains invalid value: " + AttributeValueReader.TOO_DEEP + " for key "
+                            + tooDeepFor;
         }
     }
 }

@@ -25,14 +25,19 @@ final class StatementNumbers {
         int mark = Math.max(text.indexOf('e'), text.indexOf('E'));
         String exponent = mark < 0 ? "0" : text.substring(mark + 1);
         if (exponent.matches("[+-]?[0-9]+")) {
-            checkExponent(exponent, text);
+            int point = text.indexOf('.');
+            checkExponent(exponent, point < 0 || point > mark ? 0 : mark - point - 1, text);
         }
         return Numbers.parse(text);
     }
 
-    private static void checkExponent(String exponent, String text) {
+    private static void checkExponent(String exponent, int fractionDigits, String text) {
         try {
             int value = Integer.parseInt(exponent);
+            // The scale of a BigDecimal has 32 bits, too.
+            if ((long) fractionDigits - value > Integer.MAX_VALUE) {
+                throw new NumberFormatProblem(NOT_A_NUMBER + ": " + text);
+            }
             if (value == Integer.MAX_VALUE) {
                 throw new NumberFormatProblem(
                         "Number underflow. Attempting to store a number with magnitude smaller than"

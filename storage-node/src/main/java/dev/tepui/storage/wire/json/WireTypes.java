@@ -21,7 +21,25 @@ final class WireTypes {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
             throw scalarMismatch(parser.currentToken(), "String");
         }
-        return parser.getText();
+        return wellFormed(parser.getText());
+    }
+
+    /** Returns the current key of a JSON object. */
+    static String name(JsonParser parser) throws IOException {
+        return wellFormed(parser.currentName());
+    }
+
+    /** Rejects an unpaired surrogate: JSON can escape one, but UTF-8 cannot encode it, so storing would alter it. */
+    private static String wellFormed(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char unit = text.charAt(i);
+            if (Character.isSurrogate(unit)
+                    && (++i == text.length() || !Character.isSurrogatePair(unit, text.charAt(i)))) {
+                throw ApiError.validation("A string is not valid Unicode: it contains the unpaired surrogate U+%04X"
+                        .formatted((int) unit));
+            }
+        }
+        return text;
     }
 
     static Boolean bool(JsonParser parser) throws IOException {

@@ -84,6 +84,22 @@ class ItemLimitsTest {
                 .isEqualTo("{}");
     }
 
+    @Test
+    void shouldLimitAttributeNamesInTheLegacyParameters() {
+        String request = "{\"TableName\":\"items\",\"Key\":{\"id\":{\"N\":\"1\"}},%s}";
+        String update = request.formatted("\"AttributeUpdates\":{\"%s\":{\"Value\":{\"S\":\"x\"}}}");
+        String expected = request.formatted("\"Expected\":{\"%s\":{\"Exists\":false}}");
+        String projection = request.formatted("\"AttributesToGet\":[\"%s\"]");
+        String tooLong = "ä".repeat(32_768);
+        String message = "Attribute name is too large, must be less than 65536 bytes";
+
+        assertThat(call("UpdateItem", update.formatted("a".repeat(65_535)))).isEqualTo("{}");
+        assertThat(call("UpdateItem", update.formatted("a".repeat(65_536)))).contains(message);
+        assertThat(call("UpdateItem", update.formatted(tooLong))).contains(message);
+        assertThat(call("DeleteItem", expected.formatted(tooLong))).contains(message);
+        assertThat(call("GetItem", projection.formatted(tooLong))).contains(message);
+    }
+
     private String update(String expression, String value, String more) {
         return call(
                 "UpdateItem",

@@ -1,10 +1,10 @@
 package dev.tepui.storage.api.operation;
 
-import java.math.BigDecimal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.item.AttributeValue;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -160,7 +160,8 @@ class SelectPropertyTest {
     private static boolean shareKey(Condition left, Condition right, String sortKey) {
         return PARTITIONS.stream()
                 .anyMatch(partition -> IntStream.range(-2, 40)
-                        .mapToObj(halves -> new AttributeValue.N(BigDecimal.valueOf(halves * 5L, 1).stripTrailingZeros()))
+                        .mapToObj(halves -> new AttributeValue.N(
+                                BigDecimal.valueOf(halves * 5L, 1).stripTrailingZeros()))
                         .map(sort -> Map.of("h", text(partition), sortKey, sort))
                         .anyMatch(key -> mayHold(left, key) && mayHold(right, key)));
     }

@@ -199,14 +199,43 @@ class RequestReaderTest {
     }
 
     @Test
-    void shouldSayThatTheBadValueIsInTheStartingKey() {
+    void shouldReportAnInvalidValueWithoutNamingItsParameter() {
         String query = "{\"TableName\":\"orders\",";
 
         assertThat(refuse("Query", query + "\"ExpressionAttributeValues\":{\":h\":{}}}"))
                 .hasMessage("Supplied AttributeValue is empty, must contain exactly one of the supported datatypes");
         assertThat(refuse("Query", query + "\"ExclusiveStartKey\":{\"h\":{\"N\":\"x\"}}}"))
-                .hasMessage("The provided starting key is invalid: "
-                        + "The parameter cannot be converted to a numeric value: x");
+                .hasMessage("The parameter cannot be converted to a numeric value: x");
+        assertThat(refuse("Query", query + "\"ExclusiveStartKey\":{\"h\":{\"SS\":[\"a\",\"a\"]}}}"))
+                .hasMessage("One or more parameter values were invalid: "
+                        + "Input collection [\"a\", \"a\"] contains duplicates.");
+    }
+
+    @Test
+    void shouldSortABinarySetUpToItsFirstDuplicate() {
+        assertThat(refuse("PutItem", HEAD + "{\"BS\":[\"Ag==\",\"AQ==\",\"AQ==\"]}}}"))
+                .hasMessageContaining("[\"AQ==\",\"Ag==\",\"AQ==\"]of type BS");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"Item\":{\"a\":{\"S\":\"%s\"}}",
+                "\"Item\":{\"a\":{\"SS\":[\"%s\"]}}",
+                "\"Item\":{\"a\":{\"M\":{\"%s\":{\"S\":\"\"}}}}",
+                "\"Item\":{\"%s\":{\"S\":\"\"}}",
+                "\"Item\":{},\"ExpressionAttributeNames\":{\"#n\":\"%s\"}",
+                "\"Item\":{},\"Expected\":{\"%s\":{\"Exists\":false}}"
+            })
+    void shouldRejectAnUnpairedSurrogateAndAcceptAPair(String members) {
+        String body = "{\"TableName\":\"orders\"," + members + "}";
+
+        for (String unpaired : List.of("\\ud83d", "\\ud83dx", "x\\ude00", "\\ude00\\ud83d")) {
+            assertThat(refuse("PutItem", body.formatted(unpaired)).type())
+                    .isIn(ApiError.Type.VALIDATION, ApiError.Type.SERIALIZATION);
+        }
+        assertThat(read("PutItem", body.formatted("\\ud83d\\ude00")).has("Item"))
+                .isTrue();
     }
 
     private static Structure read(String operation, String body) {

@@ -1,7 +1,7 @@
 package dev.tepui.storage.api.dax.method;
 
 import dev.tepui.storage.api.dax.cbor.CborException;
-import java.nio.charset.StandardCharsets;
+import dev.tepui.storage.api.dax.cbor.Utf8;
 import java.util.List;
 import java.util.Map;
 
@@ -11,7 +11,7 @@ final class Arguments {
 
     /** A name: most come as bytes, those in maps and lists as texts. */
     static String name(Object value) {
-        return value instanceof byte[] utf8 ? new String(utf8, StandardCharsets.UTF_8) : as(String.class, value);
+        return value instanceof byte[] utf8 ? Utf8.text(utf8) : as(String.class, value);
     }
 
     static byte[] bytes(Object value) {

@@ -56,8 +56,8 @@ public final class LegacyConditions {
         }
         String problem = request.problem(request.shape().require(CONDITIONAL_OPERATOR));
         if (problem != null) {
-            // With Expected, it precedes whatever is wrong with the request.
-            throw ApiError.validation((parameter.equals(EXPECTED) ? "" : Validation.ONE_ERROR) + problem);
+            // Writes add the prefix to every request error later, and Query omits it.
+            throw ApiError.validation((parameter.equals("ScanFilter") ? Validation.ONE_ERROR : "") + problem);
         }
     }
 
@@ -96,7 +96,7 @@ public final class LegacyConditions {
 
     private static Condition expectation(String attribute, Structure expected) {
         checkCombination(attribute, expected);
-        checkName(attribute);
+        LegacyNames.check(attribute);
         AttributeValue value = RequestReader.value(expected, expected.shape().require(VALUE));
         if (expected.has(OPERATOR)) {
             return value == null ? comparison(attribute, expected) : comparison(attribute, expected, List.of(value));
@@ -104,12 +104,6 @@ public final class LegacyConditions {
         return value == null
                 ? Operator.NULL.condition(attribute, List.of())
                 : Operator.EQ.condition(attribute, List.of(value));
-    }
-
-    private static void checkName(String attribute) {
-        if (attribute.isEmpty()) {
-            throw ApiError.validation("Empty attribute name");
-        }
     }
 
     private static void checkCombination(String attribute, Structure expected) {

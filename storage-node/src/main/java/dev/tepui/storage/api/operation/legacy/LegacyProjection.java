@@ -19,10 +19,7 @@ public final class LegacyProjection {
         }
         Set<Operand.Path> paths = new LinkedHashSet<>();
         for (Object name : (List<?>) request.get("AttributesToGet")) {
-            if (name.equals("")) {
-                throw ApiError.validation("Empty attribute name");
-            }
-            if (!paths.add(new Operand.Path(List.of(new Operand.Name((String) name))))) {
+            if (!paths.add(LegacyNames.path((String) name))) {
                 throw ApiError.invalidParameter("Duplicate value in attribute name: " + name);
             }
         }

@@ -25,10 +25,7 @@ public final class LegacyUpdates {
     }
 
     private static Update.Action action(String attribute, Structure update) {
-        if (attribute.isEmpty()) {
-            throw ApiError.validation("Empty attribute name");
-        }
-        Operand.Path path = new Operand.Path(List.of(new Operand.Name(attribute)));
+        Operand.Path path = LegacyNames.path(attribute);
         AttributeValue value = RequestReader.value(update, update.shape().require("Value"));
         String action = update.has("Action") ? update.string("Action") : "PUT";
         if (value == null) {
