@@ -40,6 +40,9 @@ record ExportTableToPointInTime(Exchanges exchanges, ExportDescription descripti
         if (!TableArn.isArn(request.string("TableArn"))) {
             throw ApiError.invalidParameter("tableArn is not a valid ARN");
         }
+        if (request.has("FilterSpecification")) {
+            throw ApiError.unsupported("FilterSpecification");
+        }
         Structure changes = request.structure("IncrementalExportSpecification");
         String type = request.string("ExportType");
         if ("INCREMENTAL_EXPORT".equals(type) && changes == null) {

@@ -28,6 +28,9 @@ final class GetShardIterator implements Operation {
     @Override
     public CompletionStage<Answer> handle(Call call) {
         Structure request = call.request();
+        if (request.has("Timestamp")) {
+            throw ApiError.unsupported("Timestamp");
+        }
         String type = request.string("ShardIteratorType");
         Position number = number(type, request.string("SequenceNumber"));
         String shardId = request.string("ShardId");
