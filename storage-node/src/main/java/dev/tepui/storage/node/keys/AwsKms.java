@@ -5,6 +5,7 @@ import dev.tepui.storage.api.access.signature.Scope;
 import dev.tepui.storage.api.access.signature.Signatures;
 import dev.tepui.storage.api.access.signature.Signatures.Signed;
 import dev.tepui.storage.group.encryption.KeyService;
+import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.node.keys.Questions.Question;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -74,8 +75,19 @@ public final class AwsKms implements KeyService {
 
     @Override
     public byte[] open(String sealed) {
+        try {
+            return decrypt(new JsonObject().put("KeyId", settings.key()).put("CiphertextBlob", sealed));
+        } catch (PoolKeyException rejected) {
+            if (!settings.key().contains(":alias/") || !rejected.getMessage().contains("IncorrectKeyException")) {
+                throw rejected;
+            }
+            // The alias now points at another key. Without KeyId, KMS uses the key that the ciphertext names.
+            return decrypt(new JsonObject().put("CiphertextBlob", sealed));
+        }
+    }
+
+    private byte[] decrypt(JsonObject body) {
         URI place = settings.place();
-        JsonObject body = new JsonObject().put("KeyId", settings.key()).put("CiphertextBlob", sealed);
         try (Questions questions = new Questions("AWS KMS at " + place, AwsKms::reason, null)) {
             Question decryption =
                     new Question("to decrypt with " + settings.key(), place, signed(place, body.encode()), body);

@@ -32,6 +32,7 @@ public final class KeyServer implements AutoCloseable {
     private final HttpServer server;
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile Fault fault;
+    private volatile boolean isOfAnotherKey;
 
     /** Starts it. */
     public KeyServer() throws IOException {
@@ -53,6 +54,11 @@ public final class KeyServer implements AutoCloseable {
     /** Null to answer rightly again. */
     public void failWith(Fault next) {
         fault = next;
+    }
+
+    /** From now on, the KeyId of a KMS request is not the key that encrypted the ciphertext. */
+    void replaceKmsKey() {
+        isOfAnotherKey = true;
     }
 
     /** A key as only this server can read it. */
@@ -110,7 +116,7 @@ public final class KeyServer implements AutoCloseable {
     }
 
     /** Checks the signature against the request as it came. */
-    private static void answerAsKms(HttpExchange exchange, byte[] body) throws IOException {
+    private void answerAsKms(HttpExchange exchange, byte[] body) throws IOException {
         RequestHead head = new RequestHead("POST", exchange.getRequestURI().toString());
         exchange.getRequestHeaders().forEach((name, values) -> values.forEach(value -> head.add(name, value)));
         String authorization = head.header("authorization");
@@ -128,6 +134,10 @@ public final class KeyServer implements AutoCloseable {
             return;
         }
         JsonObject request = new JsonObject(Buffer.buffer(body));
+        if (isOfAnotherKey && request.containsKey("KeyId")) {
+            answer(exchange, 400, "{\"__type\": \"IncorrectKeyException\"}");
+            return;
+        }
         answer(
                 exchange,
                 200,

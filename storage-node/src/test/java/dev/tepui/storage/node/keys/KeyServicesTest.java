@@ -137,4 +137,22 @@ class KeyServicesTest {
             assertThat(silence).hasMessageContaining(server.address().toString());
         }
     }
+
+    @Test
+    void shouldDecryptAfterTheAliasIsPointedAtANewKey() {
+        server.replaceKmsKey();
+
+        assertThat(kms(KeyServer.SECRET).open(KeyServer.sealed(KEY))).isEqualTo(KEY);
+    }
+
+    @Test
+    void shouldUseOnlyTheKeyThatAKeyArnNames() {
+        server.replaceKmsKey();
+        KeyService pinned = new AwsKms(
+                new AwsKms.Settings("arn:aws:kms:eu-central-1:111122223333:key/1", server.address()),
+                () -> new AwsKms.Credentials(KeyServer.KEY_ID, KeyServer.SECRET, null),
+                InstantSource.system());
+
+        assertThatThrownBy(() -> pinned.open(KeyServer.sealed(KEY))).hasMessageContaining("IncorrectKeyException");
+    }
 }
