@@ -45,9 +45,14 @@ final class IdentityTokens {
         this.epochMillis = epochMillis;
     }
 
-    /** Throws {@link LoginException} for everything but a token that is good now, for this pool. */
+    /**
+     * Throws {@link LoginException} for everything but a token that is good now, for this pool. Ignores surrounding
+     * white space, such as the newline at the end of a token file.
+     */
     Bearer check(String token) {
-        String[] parts = token.length() > TOKEN_MAX_CHARACTERS ? new String[0] : token.split("\\.", -1);
+        String[] parts = token.length() > TOKEN_MAX_CHARACTERS
+                ? new String[0]
+                : token.strip().split("\\.", -1);
         if (parts.length != 3) {
             throw invalid("The ID Token provided is not a valid JWT. (You may see this error if you sent an Access"
                     + " Token)");
@@ -111,6 +116,10 @@ final class IdentityTokens {
             // New keys of the issuer are on their way to this node: the same token will do.
             throw new LoginException(
                     Code.IDP_COMMUNICATION_ERROR, "The issuer's key of this token is not known here yet: try again");
+        }
+        if (!issuerKeys.supports(id)) {
+            throw invalid("The issuer's key " + id + " is not supported. Use RS256 with at least 2048 bits, ES256,"
+                    + " ES384 or ES512");
         }
         byte[] signed = (parts[0] + "." + parts[1]).getBytes(StandardCharsets.US_ASCII);
         if (!issuerKeys.verifies(id, String.valueOf(header.getValue("alg")), signed, decode(parts[2]))) {

@@ -25,11 +25,12 @@ import java.util.Optional;
  */
 final class IssuerKeys {
     private static final int RSA_MIN_BITS = 2_048;
-    private static final String CURVE = "secp256r1";
 
     private enum Algorithm {
         RS256("SHA256withRSA"),
-        ES256("SHA256withECDSAinP1363Format");
+        ES256("SHA256withECDSAinP1363Format"),
+        ES384("SHA384withECDSAinP1363Format"),
+        ES512("SHA512withECDSAinP1363Format");
 
         private final String jdkName;
 
@@ -40,18 +41,19 @@ final class IssuerKeys {
 
     private record Key(Algorithm algorithm, PublicKey key) {}
 
-    private final Map<String, Key> byId = new HashMap<>();
+    /** Empty for a key of an unsupported type or size. */
+    private final Map<String, Optional<Key>> byId = new HashMap<>();
 
     private IssuerKeys() {}
 
-    /** Reads a key set; keys of other kinds than Kubernetes uses are left out. */
+    /** Reads a key set; keys of other kinds than Kubernetes uses verify no signature. */
     static IssuerKeys parse(String keySet) {
         IssuerKeys keys = new IssuerKeys();
         try {
             JsonArray all = new JsonObject(keySet).getJsonArray("keys", new JsonArray());
             for (int i = 0; i < all.size(); i++) {
                 JsonObject key = all.getJsonObject(i);
-                read(key).ifPresent(read -> keys.byId.put(key.getString("kid", ""), read));
+                keys.byId.put(key.getString("kid", ""), read(key));
             }
         } catch (DecodeException | ClassCastException | IllegalArgumentException | GeneralSecurityException wrong) {
             throw new IllegalArgumentException("not a JSON Web Key Set: " + wrong.getMessage(), wrong);
@@ -63,9 +65,12 @@ final class IssuerKeys {
         return switch (key.getString("kty", "")) {
             case "RSA" -> rsa(number(key, "n"), number(key, "e"));
             case "EC" ->
-                "P-256".equals(key.getString("crv"))
-                        ? Optional.of(ec(new ECPoint(number(key, "x"), number(key, "y"))))
-                        : Optional.empty();
+                switch (key.getString("crv", "")) {
+                    case "P-256" -> ec(key, "secp256r1", Algorithm.ES256);
+                    case "P-384" -> ec(key, "secp384r1", Algorithm.ES384);
+                    case "P-521" -> ec(key, "secp521r1", Algorithm.ES512);
+                    default -> Optional.empty();
+                };
             default -> Optional.empty();
         };
     }
@@ -78,11 +83,12 @@ final class IssuerKeys {
                         KeyFactory.getInstance("RSA").generatePublic(new RSAPublicKeySpec(modulus, exponent))));
     }
 
-    private static Key ec(ECPoint point) throws GeneralSecurityException {
+    private static Optional<Key> ec(JsonObject key, String curve, Algorithm algorithm) throws GeneralSecurityException {
         AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
-        parameters.init(new ECGenParameterSpec(CURVE));
-        ECParameterSpec curve = parameters.getParameterSpec(ECParameterSpec.class);
-        return new Key(Algorithm.ES256, KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(point, curve)));
+        parameters.init(new ECGenParameterSpec(curve));
+        ECPublicKeySpec point = new ECPublicKeySpec(
+                new ECPoint(number(key, "x"), number(key, "y")), parameters.getParameterSpec(ECParameterSpec.class));
+        return Optional.of(new Key(algorithm, KeyFactory.getInstance("EC").generatePublic(point)));
     }
 
     private static BigInteger number(JsonObject key, String member) {
@@ -94,9 +100,14 @@ final class IssuerKeys {
         return byId.containsKey(keyId);
     }
 
+    /** Whether the key of that name has a supported type and size. */
+    boolean supports(String keyId) {
+        return byId.getOrDefault(keyId, Optional.empty()).isPresent();
+    }
+
     /** Whether the key of that name has made the signature, in the way that {@code algorithm} names. */
     boolean verifies(String keyId, String algorithm, byte[] signed, byte[] signature) {
-        Key key = byId.get(keyId);
+        Key key = byId.getOrDefault(keyId, Optional.empty()).orElse(null);
         if (key == null || !key.algorithm().name().equals(algorithm)) {
             return false;
         }

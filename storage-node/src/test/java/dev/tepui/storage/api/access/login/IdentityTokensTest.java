@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentityTokensTest {
     private static final long NOW = 1_800_000_000L;
@@ -55,6 +56,29 @@ class IdentityTokensTest {
         assertThat(tokens.check(second.token(claims()))).isEqualTo(bearer);
         assertThat(tokens.check(second.token(claims().put("aud", TestIssuer.AUDIENCE))))
                 .isEqualTo(bearer);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {384, 521})
+    void shouldAcceptEveryCurveThatKubernetesSignsWith(int bits) throws GeneralSecurityException {
+        TestIssuer cluster = TestIssuer.withEllipticCurve("large", bits);
+        settings = trusting(cluster);
+
+        assertThat(tokens.check(cluster.token(claims())).serviceAccount()).isEqualTo("orders");
+    }
+
+    @Test
+    void shouldNotAskForARetryWhenTheKeyIsUnsupported() throws GeneralSecurityException {
+        TestIssuer weak = TestIssuer.withRsa("weak", 1_024);
+        settings = trusting(weak);
+
+        assertRefused(weak.token(claims()), Code.INVALID_IDENTITY_TOKEN, "not supported");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n"})
+    void shouldAcceptATokenThatEndsWithANewline(String end) throws GeneralSecurityException {
+        assertThat(tokens.check(issuer.token(claims()) + end).serviceAccount()).isEqualTo("orders");
     }
 
     static Stream<Arguments> wrongClaims() {

@@ -31,15 +31,23 @@ public final class TestIssuer {
     }
 
     static TestIssuer withRsa(String keyId) throws GeneralSecurityException {
+        return withRsa(keyId, 2_048);
+    }
+
+    static TestIssuer withRsa(String keyId, int bits) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2_048);
+        generator.initialize(bits);
         return new TestIssuer(generator.generateKeyPair(), keyId);
     }
 
     /** Has a small key. */
     public static TestIssuer withEllipticCurve(String keyId) throws GeneralSecurityException {
+        return withEllipticCurve(keyId, 256);
+    }
+
+    static TestIssuer withEllipticCurve(String keyId, int bits) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        generator.initialize(new ECGenParameterSpec("secp" + bits + "r1"));
         return new TestIssuer(generator.generateKeyPair(), keyId);
     }
 
@@ -60,8 +68,8 @@ public final class TestIssuer {
         }
         ECPublicKey ec = (ECPublicKey) keys.getPublic();
         return key.put("kty", "EC")
-                .put("alg", "ES256")
-                .put("crv", "P-256")
+                .put("alg", algorithm())
+                .put("crv", "P-" + curveBits())
                 .put("x", number(ec.getW().getAffineX()))
                 .put("y", number(ec.getW().getAffineY()));
     }
@@ -71,7 +79,11 @@ public final class TestIssuer {
     }
 
     String algorithm() {
-        return keys.getPublic() instanceof RSAPublicKey ? "RS256" : "ES256";
+        return keys.getPublic() instanceof RSAPublicKey ? "RS256" : "ES" + Math.min(curveBits(), 512);
+    }
+
+    private int curveBits() {
+        return ((ECPublicKey) keys.getPublic()).getParams().getOrder().bitLength();
     }
 
     /** The claims of a pod's projected token. */
@@ -100,7 +112,9 @@ public final class TestIssuer {
     String token(JsonObject header, JsonObject claims) throws GeneralSecurityException {
         String signed = part(header) + "." + part(claims);
         Signature signature = Signature.getInstance(
-                keys.getPublic() instanceof RSAPublicKey ? "SHA256withRSA" : "SHA256withECDSAinP1363Format");
+                keys.getPublic() instanceof RSAPublicKey
+                        ? "SHA256withRSA"
+                        : algorithm().replace("ES", "SHA") + "withECDSAinP1363Format");
         signature.initSign(keys.getPrivate());
         signature.update(signed.getBytes(StandardCharsets.US_ASCII));
         return signed + "." + BASE64.encodeToString(signature.sign());
