@@ -241,7 +241,12 @@ public record Configuration(
             }
             try {
                 URI url = URI.create(value);
-                boolean hasPlace = "file".equals(url.getScheme()) ? url.getPath() != null : url.getHost() != null;
+                boolean hasPlace = switch (String.valueOf(url.getScheme())) {
+                    case "file" -> url.getPath() != null;
+                    // A bucket name such as acme.backups.2026 is not a valid host name.
+                    case "s3" -> url.getAuthority() != null;
+                    default -> url.getHost() != null;
+                };
                 if (hasPlace && List.of(schemes).contains(url.getScheme())) {
                     return url;
                 }

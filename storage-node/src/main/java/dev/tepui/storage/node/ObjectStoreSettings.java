@@ -40,7 +40,7 @@ public record ObjectStoreSettings(Path directory, String directoryPrefix, S3Sett
                 null,
                 null,
                 new S3Settings(
-                        place.getHost(),
+                        place.getAuthority(),
                         prefix.isEmpty() ? "" : prefix + "/",
                         endpoint,
                         read.text(NAME + "_REGION", region),

@@ -99,6 +99,16 @@ class ConfigurationTest {
     }
 
     @Test
+    void shouldAcceptABucketNameThatIsNotAHostName() {
+        S3Settings s3 = Configuration.from(Map.of("TEPUI_OBJECT_STORE", "s3://acme.backups.2026/shop/default/"))
+                .objectStore()
+                .s3();
+
+        assertThat(s3.bucket()).isEqualTo("acme.backups.2026");
+        assertThat(s3.prefix()).isEqualTo("shop/default/");
+    }
+
+    @Test
     void shouldReadWhereTheObjectStoreIs() {
         assertThat(Configuration.from(Map.of()).objectStore()).isEqualTo(new ObjectStoreSettings(null, null, null));
         assertThat(Configuration.from(Map.of("TEPUI_OBJECT_STORE", "file:///objects"))

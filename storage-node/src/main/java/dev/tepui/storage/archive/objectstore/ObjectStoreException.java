@@ -12,6 +12,8 @@ public final class ObjectStoreException extends RuntimeException {
         DENIED,
         /** It does not know who asks: credentials are missing or wrong, maybe only until new ones have come. */
         CREDENTIALS,
+        /** The store rejects the request as invalid, usually for the object's name. A retry cannot succeed. */
+        REJECTED,
         /** It has no room. */
         FULL,
         /** It cannot be reached, takes too long, or says that it cannot now. */

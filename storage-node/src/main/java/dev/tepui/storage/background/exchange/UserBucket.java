@@ -50,6 +50,7 @@ record UserBucket(String name, ObjectStores stores) implements ObjectStore {
                 case NO_SUCH_BUCKET ->
                     failed("S3NoSuchBucket", "The specified bucket does not exist: " + name, failure);
                 case DENIED -> failed("S3AccessDenied", "Access Denied: " + name, failure);
+                case REJECTED -> failed("S3InvalidRequest", "The object store rejects the request: " + name, failure);
                 default -> failure;
             };
         }

@@ -164,6 +164,7 @@ class ExportingTest {
     @ParameterizedTest
     @CsvSource({
         "NO_SUCH_BUCKET, S3NoSuchBucket, The specified bucket does not exist: mine (why)",
+        "REJECTED, S3InvalidRequest, The object store rejects the request: mine (why)",
         "DENIED, S3AccessDenied, Access Denied: mine (why)"
     })
     void shouldGiveUpWhenOnlyTheUserCanHelp(ObjectStoreException.Kind kind, String code, String message) {

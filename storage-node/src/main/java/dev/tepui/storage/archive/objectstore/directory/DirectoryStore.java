@@ -75,7 +75,7 @@ final class DirectoryStore implements ObjectStore {
     public void put(String name, byte[] content) {
         Path file = file(name)
                 .orElseThrow(() -> Failures.of(
-                        Kind.DENIED, "no file in " + base + " can be named '" + name + "'; choose another name"));
+                        Kind.REJECTED, "no file in " + base + " can be named '" + name + "'; choose another name"));
         checkThere(root);
         try {
             Path written = temporary.write(content);

@@ -4,10 +4,15 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.util.Set;
 
 /** What failures of files mean to those who look after the object store. */
 final class Failures {
+    /** The texts of ENAMETOOLONG, ENOTDIR and EISDIR, for which Java has no exception types. */
+    private static final Set<String> INVALID_NAME = Set.of("File name too long", "Not a directory", "Is a directory");
+
     private Failures() {}
 
     static ObjectStoreException of(String what, IOException failure) {
@@ -23,6 +28,13 @@ final class Failures {
                     Kind.DENIED,
                     "object store: " + what + ": not allowed; user " + System.getProperty("user.name")
                             + " must be able to write there",
+                    failure);
+        }
+        if (failure instanceof FileAlreadyExistsException || INVALID_NAME.contains(reason)) {
+            return new ObjectStoreException(
+                    Kind.REJECTED,
+                    "object store: " + what + ": the name is too long for the volume, or collides with an existing"
+                            + " file or directory; choose another name [" + reason + "]",
                     failure);
         }
         return new ObjectStoreException(Kind.UNAVAILABLE, "object store: " + what + ": " + failure, failure);

@@ -87,6 +87,7 @@ final class S3Connection implements AutoCloseable {
         return S3Client.builder()
                 .httpClientBuilder(http)
                 .region(Region.of(settings.region()))
+                .crossRegionAccessEnabled(true)
                 .endpointOverride(settings.endpoint())
                 .forcePathStyle(settings.pathStyle())
                 .credentialsProvider(credentials)

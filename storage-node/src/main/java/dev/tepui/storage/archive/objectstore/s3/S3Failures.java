@@ -10,6 +10,12 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 final class S3Failures {
     private record Meaning(Kind kind, String advice) {}
 
+    /** The client follows a redirect that names the bucket's region, so this one did not. */
+    private static final Meaning OTHER_REGION = new Meaning(
+            Kind.DENIED,
+            "the bucket is in another region, and the store does not report which; use a bucket in the region of"
+                    + " spec.objectStore, or correct that region");
+
     private final String bucket;
     private final String where;
 
@@ -56,19 +62,31 @@ final class S3Failures {
         return switch (code) {
             case "NoSuchBucket" ->
                 new Meaning(Kind.NO_SUCH_BUCKET, "there is no such bucket; create it or correct its name");
+            case "InvalidBucketName" -> new Meaning(Kind.NO_SUCH_BUCKET, "the bucket name is invalid; correct it");
+            case "KeyTooLongError",
+                    "KeyTooLong",
+                    "InvalidURI",
+                    "InvalidObjectName",
+                    "XMinioInvalidObjectName",
+                    "XMinioInvalidResourceName",
+                    "XMinioObjectExistsAsDirectory",
+                    "XMinioParentIsObject" ->
+                new Meaning(Kind.REJECTED, "the store rejects the object name; choose another prefix");
+            case "InvalidArgument", "InvalidRequest", "MethodNotAllowed", "EntityTooLarge" ->
+                new Meaning(Kind.REJECTED, "the store rejects the request; check the settings of the bucket");
             case "NoSuchKey" -> new Meaning(Kind.NO_SUCH_OBJECT, "there is no such object");
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
                 new Meaning(Kind.CREDENTIALS, "it does not know the credentials; correct them in their Secret");
             case "RequestTimeTooSkewed" ->
                 new Meaning(Kind.UNAVAILABLE, "its clock and that of this machine differ; correct the wrong one");
-            case "PermanentRedirect", "AuthorizationHeaderMalformed" ->
-                new Meaning(Kind.DENIED, "the bucket is in another region; name that one");
+            case "AuthorizationHeaderMalformed" -> OTHER_REGION;
             default -> ofStatus(answer.statusCode());
         };
     }
 
     private static Meaning ofStatus(int status) {
         return switch (status) {
+            case 301 -> OTHER_REGION;
             case 401, 403 ->
                 new Meaning(
                         Kind.DENIED,

@@ -1,6 +1,7 @@
 package dev.tepui.storage.archive.objectstore.s3;
 
 import dev.tepui.storage.archive.objectstore.ObjectStore;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -87,8 +88,15 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void delete(String name) {
-        ask(
-                "cannot delete " + prefix + name,
-                s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(prefix + name)));
+        try {
+            ask(
+                    "cannot delete " + prefix + name,
+                    s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(prefix + name)));
+        } catch (ObjectStoreException failure) {
+            // S3 responds with 204 for a missing object, Google Cloud Storage with 404.
+            if (failure.kind() != ObjectStoreException.Kind.NO_SUCH_OBJECT) {
+                throw failure;
+            }
+        }
     }
 }

@@ -47,7 +47,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
         ObjectStore store = stores.ofPool();
 
         assertFailure(Kind.NO_SUCH_OBJECT, "has no object", () -> read(store, name));
-        assertFailure(Kind.DENIED, "choose another name", () -> store.put(name, text("changed")));
+        assertFailure(Kind.REJECTED, "choose another name", () -> store.put(name, text("changed")));
         store.delete(name);
         store.list(name, entry -> {
             throw new AssertionError(entry.name());
@@ -131,5 +131,16 @@ class DirectoryStoreTest extends ObjectStoreContract {
                         Failures.of("cannot write", new IOException("Stale file handle"))))
                 .extracting(failure -> failure.kind())
                 .containsExactly(Kind.FULL, Kind.DENIED, Kind.UNAVAILABLE);
+    }
+
+    @Test
+    void shouldRejectNamesThatTheVolumeCannotStore() {
+        ObjectStore bucket = stores.bucket("reports");
+        bucket.put("folder/file", text("x"));
+
+        for (String name : List.of("p".repeat(300) + "/a", "p".repeat(300), "folder/file/a/b", "folder")) {
+            assertFailure(Kind.REJECTED, "choose another name", () -> bucket.put(name, text("x")));
+        }
+        assertThat(names(bucket, "")).containsExactly("folder/file");
     }
 }

@@ -1,6 +1,7 @@
 package dev.tepui.storage.archive.objectstore.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
@@ -37,7 +38,7 @@ class S3StoreTest extends ObjectStoreContract {
 
     @BeforeEach
     void start() throws IOException {
-        server = new S3Server("backups", "reports");
+        server = new S3Server("backups", "reports", "acme.backups.2026");
         login(S3Server.KEY);
         stores = connect(server.endpoint(), S3Connection.Patience.NORMAL);
     }
@@ -130,6 +131,10 @@ class S3StoreTest extends ObjectStoreContract {
             403 | AccessDenied                 | DENIED      | s3:PutObject
             403 | RequestTimeTooSkewed         | UNAVAILABLE | clock
             301 | PermanentRedirect            | DENIED      | in another region
+            400 | InvalidBucketName            | NO_SUCH_BUCKET | bucket name is invalid
+            400 | XMinioInvalidObjectName      | REJECTED    | choose another prefix
+            400 | KeyTooLongError              | REJECTED    | choose another prefix
+            400 | InvalidArgument              | REJECTED    | settings of the bucket
             507 | XMinioStorageFull            | FULL        | it is full
             403 | QuotaExceeded                | FULL        | it is full
             500 | InternalError                | UNAVAILABLE | cannot do that now
@@ -219,5 +224,41 @@ class S3StoreTest extends ObjectStoreContract {
         });
 
         assertFailure(Kind.UNAVAILABLE, "broke off after 0 of 5000", () -> read(stores.ofPool(), "a"));
+    }
+
+    /** S3 responds in either way, depending on the endpoint that received the request. */
+    @ParameterizedTest
+    @CsvSource({"301, PermanentRedirect", "400, AuthorizationHeaderMalformed"})
+    void shouldUseABucketInAnotherRegion(int status, String code) throws IOException {
+        server.failWith(exchange -> {
+            boolean isMisdirected = exchange.getRequestURI().getPath().startsWith("/reports")
+                    != exchange.getRequestHeaders().getFirst("Authorization").contains("/eu-west-1/s3/");
+            exchange.getResponseHeaders().set("x-amz-bucket-region", "eu-west-1");
+            return isMisdirected && S3Server.refuse(exchange, status, code);
+        });
+
+        stores.bucket("reports").put("a", text("export"));
+        stores.ofPool().put("a", text("backup"));
+
+        assertThat(names(stores.bucket("reports"), "")).containsExactly("a");
+        assertThat(read(stores.bucket("reports"), "a")).isEqualTo(text("export"));
+        assertThat(read(stores.ofPool(), "a")).isEqualTo(text("backup"));
+    }
+
+    @Test
+    void shouldUseABucketWhoseNameIsNotAHostName() {
+        stores.bucket("acme.backups.2026").put("a", text("x"));
+
+        assertThat(server.bucket("acme.backups.2026")).containsOnlyKeys("a");
+    }
+
+    /** As on Google Cloud Storage. */
+    @Test
+    void shouldDeleteAMissingObjectWhenTheStoreResponds404() {
+        server.failWith(exchange -> S3Server.refuse(exchange, 404, "NoSuchKey"));
+        assertThatCode(() -> stores.ofPool().delete("a")).doesNotThrowAnyException();
+
+        server.failWith(exchange -> S3Server.refuse(exchange, 404, "NoSuchBucket"));
+        assertFailure(Kind.NO_SUCH_BUCKET, "backups", () -> stores.ofPool().delete("a"));
     }
 }
