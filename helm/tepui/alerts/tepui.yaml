@@ -104,6 +104,14 @@ groups:
         annotations:
           summary: A transaction on {{ $labels.namespace }}/{{ $labels.pod }} is unfinished for {{ $value | humanizeDuration }}
           description: Its items are locked until the group of its first item has a leader.
+      - alert: TepuiBackgroundTaskStalled
+        expr: tepui_background_task_last_success_age_seconds > tepui_background_task_max_success_age_seconds
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Background task {{ $labels.task }} on {{ $labels.namespace }}/{{ $labels.pod }} has not succeeded for {{ $value | humanizeDuration }}
+          description: The task hangs or keeps failing. Search the pod's log for task={{ $labels.task }}.
       - alert: TepuiExpiryLags
         expr: tepui_expiry_lag_seconds > 600
         for: 15m

@@ -246,6 +246,33 @@ tests:
               summary: Items on shop/default-a-0 expired 15m 0s ago and are still there
               description: Sweeps are paused, or their rate is too low.
 
+  - name: a stalled background task, an idle one and one in a long run
+    interval: 1m
+    input_series:
+      - series: tepui_background_task_last_success_age_seconds{namespace="shop", pod="default-a-0", task="transaction-recovery"}
+        values: 0+60x30
+      - series: tepui_background_task_max_success_age_seconds{namespace="shop", pod="default-a-0", task="transaction-recovery"}
+        values: 600x30
+      - series: tepui_background_task_last_success_age_seconds{namespace="shop", pod="default-a-0", task="jobs"}
+        values: 0x30
+      - series: tepui_background_task_max_success_age_seconds{namespace="shop", pod="default-a-0", task="jobs"}
+        values: 600x30
+      - series: tepui_background_task_last_success_age_seconds{namespace="shop", pod="default-a-0", task="hnsw-index-building"}
+        values: 0+60x30
+      - series: tepui_background_task_max_success_age_seconds{namespace="shop", pod="default-a-0", task="hnsw-index-building"}
+        values: 600+60x30
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: TepuiBackgroundTaskStalled
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: TepuiBackgroundTaskStalled
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, pod: default-a-0, task: transaction-recovery}
+            exp_annotations:
+              summary: Background task transaction-recovery on shop/default-a-0 has not succeeded for 20m 0s
+              description: The task hangs or keeps failing. Search the pod's log for task=transaction-recovery.
+
   - name: other regions
     interval: 1m
     input_series:

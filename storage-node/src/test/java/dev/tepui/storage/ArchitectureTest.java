@@ -34,14 +34,24 @@ class ArchitectureTest {
 
     /** What each wing may know beside itself. */
     private static final Map<String, Set<String>> WINGS = Map.of(
-            "model", Set.of(),
-            "wire", Set.of("model"),
-            "group", Set.of("model"),
-            "pool", Set.of("model", "wire", "group"),
-            "archive", Set.of("model", "wire", "group"),
-            "background", Set.of("model", "wire", "group", "pool", "archive"),
-            "api", Set.of("model", "wire", "group", "pool", "archive"),
-            "node", Set.of("model", "wire", "group", "pool", "archive", "background", "api"));
+            "model",
+            Set.of(),
+            "task",
+            Set.of(),
+            "wire",
+            Set.of("model"),
+            "group",
+            Set.of("model", "task"),
+            "pool",
+            Set.of("model", "task", "wire", "group"),
+            "archive",
+            Set.of("model", "task", "wire", "group"),
+            "background",
+            Set.of("model", "task", "wire", "group", "pool", "archive"),
+            "api",
+            Set.of("model", "task", "wire", "group", "pool", "archive"),
+            "node",
+            Set.of("model", "task", "wire", "group", "pool", "archive", "background", "api"));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

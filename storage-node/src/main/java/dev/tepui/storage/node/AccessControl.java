@@ -13,6 +13,7 @@ import dev.tepui.storage.api.access.login.LoginRequests;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.node.admin.AccessState;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
@@ -100,7 +101,8 @@ final class AccessControl {
                 },
                 new AuditLog(roles.region(), this::epochMillis));
         file.watch(scheduler);
-        lookAtTheTime();
+        PeriodicTask.of("signature-clock", LOOK_MILLIS, scheduler, this::lookAtTheTime)
+                .startNow();
     }
 
     private static AccessFile open(Path settings) {
@@ -127,11 +129,7 @@ final class AccessControl {
     }
 
     private void lookAtTheTime() {
-        try {
-            aheadMillis = poolMillis.get().orElseGet(System::currentTimeMillis) - scheduler.nowMillis();
-        } finally {
-            scheduler.schedule(this::lookAtTheTime, LOOK_MILLIS);
-        }
+        aheadMillis = poolMillis.get().orElseGet(System::currentTimeMillis) - scheduler.nowMillis();
     }
 
     private long epochMillis() {

@@ -1,6 +1,5 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.encrypted.EncryptedStores;
 import dev.tepui.storage.archive.objectstore.encrypted.ObjectKeys;
@@ -16,14 +15,17 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.admin.EncryptionJson;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.membership.NodeDirectory;
+import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -46,6 +48,7 @@ final class FileEncryption implements AutoCloseable {
 
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final long REFRESH_MILLIS = 2_000;
+    private static final long FAILED_STEP_RETRY_MILLIS = 60_000;
     private static final long STOP_SECONDS = 1;
 
     /** What a member says about its keys. */
@@ -56,9 +59,10 @@ final class FileEncryption implements AutoCloseable {
     }
 
     private final KeyRing ring;
-    private final ScheduledExecutorService thread = Executors.newScheduledThreadPool(
+    private final ExecutorService thread = Executors.newFixedThreadPool(
             2, Thread.ofPlatform().daemon().name("encryption").factory());
     private volatile FileEncrypting files = new FileEncrypting(List.of());
+    private final List<PeriodicTask> tasks = new CopyOnWriteArrayList<>();
     private volatile ObjectKeys objectKeys;
     private volatile boolean allHaveKeys;
 
@@ -122,36 +126,24 @@ final class FileEncryption implements AutoCloseable {
     }
 
     /** Encrypts from now on, as soon as the pool allows it. */
-    void start(PoolMember pool, RocksStore store, RaftConsensus log) {
+    void start(PoolMember pool, RocksStore store, RaftConsensus log, Scheduler scheduler) {
         if (ring == null) {
             return;
         }
         ring.whoReads(() -> allHaveKeys(pool));
         files = new FileEncrypting(List.of(store.encryptedFiles(), log.encryptedLog()));
-        repeat(() -> begin(pool.placements()::poolVersion), FileEncrypting.STEP_MILLIS);
-        repeat(ring::refresh, REFRESH_MILLIS);
+        Runnable step = () -> begin(pool.placements()::poolVersion);
+        tasks.add(task("file-encryption", FileEncrypting.STEP_MILLIS, scheduler, step)
+                .withRetryDelay(FAILED_STEP_RETRY_MILLIS));
+        tasks.add(task("key-refresh", REFRESH_MILLIS, scheduler, ring::refresh));
         if (objectKeys != null) {
-            repeat(this::refreshObjects, REFRESH_MILLIS);
+            tasks.add(task("backup-key-refresh", REFRESH_MILLIS, scheduler, objectKeys::refresh));
         }
+        tasks.forEach(PeriodicTask::startNow);
     }
 
-    private void refreshObjects() {
-        try {
-            objectKeys.refresh();
-        } catch (ObjectStoreException unavailable) {
-            LOG.debug("the keys of backups will be looked at again: {}", unavailable.getMessage());
-        }
-    }
-
-    private void repeat(Runnable task, long periodMillis) {
-        Runnable lasting = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException unexpected) {
-                LOG.error("will be tried again", unexpected);
-            }
-        };
-        thread.scheduleWithFixedDelay(lasting, 0, periodMillis, TimeUnit.MILLISECONDS);
+    private PeriodicTask task(String name, long periodMillis, Scheduler scheduler, Runnable work) {
+        return new PeriodicTask(name, periodMillis, scheduler, () -> CompletableFuture.runAsync(work, thread));
     }
 
     private void begin(PoolVersion version) {
@@ -198,6 +190,7 @@ final class FileEncryption implements AutoCloseable {
     /** Waits for what is being written. */
     @Override
     public void close() {
+        tasks.forEach(PeriodicTask::close);
         thread.shutdown();
         try {
             if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {

@@ -29,6 +29,7 @@ import dev.tepui.storage.node.metrics.RequestMetrics;
 import dev.tepui.storage.node.metrics.StoredTables;
 import dev.tepui.storage.node.metrics.TableLimits;
 import dev.tepui.storage.node.metrics.TableMetrics;
+import dev.tepui.storage.node.metrics.TaskMetrics;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
@@ -39,6 +40,7 @@ import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ReadinessLog;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.protection.Shortages;
 import dev.tepui.storage.pool.provisioning.CatalogueProvisioning;
@@ -101,6 +103,7 @@ public final class Node implements AutoCloseable {
     private final Processors processors = ProcessorLimit.ofThisProcess();
     private final LoadMeter load;
     private final SelfCheck selfCheck = new SelfCheck(this::failures);
+    private final PeriodicTask refreshing = PeriodicTask.of("status-refresh", REFRESH_MILLIS, scheduler, this::refresh);
     private final AccessControl access;
     private ClientPorts clients;
     private volatile List<String> failures = List.of();
@@ -331,6 +334,7 @@ public final class Node implements AutoCloseable {
                 pool.locals()::read,
                 System::currentTimeMillis)));
         metrics.register(new CertificateMetrics(this::tlsState, System::currentTimeMillis));
+        metrics.register(new TaskMetrics(scheduler::taskHealth));
         ProcessMetrics.register(metrics);
     }
 
@@ -354,14 +358,15 @@ public final class Node implements AutoCloseable {
      * lead groups as soon as it has them, and the last one may take long to come.
      */
     public void start() {
-        refresh();
+        refreshing.startNow();
+        scheduler.register(consensus.purgeMonitor());
         tls.watch(scheduler, consensus::renewConnections);
         selfCheck.watch("scheduler", task -> scheduler.schedule(task, 0));
         selfCheck.start();
         pool.start();
-        encryption.start(pool, store, consensus);
+        encryption.start(pool, store, consensus, scheduler);
         work.start();
-        storeCheck.start();
+        storeCheck.start(scheduler::register);
         load.start();
         Membership membership = pool.membership();
         membership.start();
@@ -406,7 +411,6 @@ public final class Node implements AutoCloseable {
         deliveryMetrics.keep(existing);
         archiveMetrics.keep(existing);
         regions.keep(existing);
-        scheduler.schedule(this::refresh, REFRESH_MILLIS);
     }
 
     private Readiness readiness() {
@@ -447,6 +451,7 @@ public final class Node implements AutoCloseable {
         work.close();
         pool.stop();
         encryption.close();
+        refreshing.close();
         closing.closeAll();
     }
 

@@ -1,6 +1,10 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.TaskMonitor;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +17,8 @@ final class NodeScheduler implements Scheduler, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("scheduler").factory());
+
+    private final Map<String, TaskMonitor> tasks = new ConcurrentSkipListMap<>();
 
     NodeScheduler() {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -30,6 +36,16 @@ final class NodeScheduler implements Scheduler, AutoCloseable {
         } catch (RejectedExecutionException stopping) {
             LOG.debug("not scheduled: stopping");
         }
+    }
+
+    @Override
+    public void register(TaskMonitor task) {
+        tasks.put(task.health().task(), task);
+    }
+
+    /** The health of all background tasks that have started. */
+    List<TaskMonitor.Health> taskHealth() {
+        return tasks.values().stream().map(TaskMonitor::health).toList();
     }
 
     private static void runLogged(Runnable task) {

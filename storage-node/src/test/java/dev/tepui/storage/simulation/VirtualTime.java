@@ -1,7 +1,10 @@
 package dev.tepui.storage.simulation;
 
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.TaskMonitor;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
@@ -13,6 +16,7 @@ public final class VirtualTime implements Scheduler {
             new PriorityQueue<>(Comparator.comparingLong(Task::dueMillis).thenComparingLong(Task::order));
     private long now = 1_000;
     private long order;
+    private final List<TaskMonitor> monitors = new ArrayList<>();
 
     @Override
     public long nowMillis() {
@@ -22,6 +26,20 @@ public final class VirtualTime implements Scheduler {
     @Override
     public void schedule(Runnable task, long delayMillis) {
         tasks.add(new Task(now + delayMillis, order++, task));
+    }
+
+    @Override
+    public void register(TaskMonitor task) {
+        monitors.add(task);
+    }
+
+    /** The health of the most recently started background task of that name. */
+    public TaskMonitor.Health health(String task) {
+        return monitors.reversed().stream()
+                .map(TaskMonitor::health)
+                .filter(health -> health.task().equals(task))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Runs tasks until {@code goal} holds; fails after {@code eventLimit} tasks. */

@@ -1,7 +1,9 @@
 package dev.tepui.storage.archive.objectstore;
 
+import dev.tepui.storage.task.OperationalException;
+
 /** The object store has not done what it was asked for; the message tells people what to do about it. */
-public final class ObjectStoreException extends RuntimeException {
+public final class ObjectStoreException extends OperationalException {
     /** Reasons. */
     public enum Kind {
         /** There is no object of that name. */

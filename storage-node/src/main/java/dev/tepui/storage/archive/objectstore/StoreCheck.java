@@ -1,9 +1,11 @@
 package dev.tepui.storage.archive.objectstore;
 
+import dev.tepui.storage.task.TaskMonitor;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,8 @@ public final class StoreCheck implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("object-store-check").factory());
 
+    private final TaskMonitor monitor =
+            new TaskMonitor("object-store-check", TimeUnit.SECONDS.toMillis(SECONDS_AFTER_SUCCESS));
     private volatile String failure;
     private boolean written;
 
@@ -45,15 +49,16 @@ public final class StoreCheck implements AutoCloseable {
         this.name = "checks/" + member;
     }
 
-    /** Looks from now on. */
-    public void start() {
+    /** Starts the checks, and registers their monitor. An unreachable store is their result, not their failure. */
+    public void start(Consumer<TaskMonitor> registry) {
         if (store != null) {
+            registry.accept(monitor);
             thread.schedule(this::lookAgain, SECONDS_TO_FIRST, TimeUnit.SECONDS);
         }
     }
 
     private void lookAgain() {
-        look();
+        monitor.run(this::look);
         int seconds = failure == null ? SECONDS_AFTER_SUCCESS : SECONDS_AFTER_FAILURE;
         thread.schedule(this::lookAgain, seconds, TimeUnit.SECONDS);
     }

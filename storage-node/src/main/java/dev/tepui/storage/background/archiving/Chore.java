@@ -1,7 +1,13 @@
 package dev.tepui.storage.background.archiving;
 
+import java.util.Locale;
+
 /** Something that is done again and again, usually by the catalogue's leader. Two may do it at once. */
 interface Chore {
+    /** The value of the metric label {@code task}. Defaults to the class name in kebab case, after "archive-". */
+    default String name() {
+        return "archive" + getClass().getSimpleName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+    }
     /** From the end of a round to the beginning of the next one. */
     long periodMillis();
 
@@ -15,6 +21,9 @@ interface Chore {
         return false;
     }
 
-    /** One round; what it throws is logged, and the next round comes later. */
+    /**
+     * Performs one run, which counts as a success unless it throws. Throw an {@code OperationalException} for an
+     * expected failure: any other exception is logged as a bug.
+     */
     void run();
 }

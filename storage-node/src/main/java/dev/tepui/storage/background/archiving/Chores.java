@@ -1,22 +1,25 @@
 package dev.tepui.storage.background.archiving;
 
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Does what is left to do for backups beside the copying, most of it on the node that leads the catalogue. */
 public final class Chores {
-    private static final Logger LOG = LoggerFactory.getLogger(Chores.class);
-
     /** How long a chore that has failed waits at least. */
     private static final long RETRY_MILLIS = 5_000;
 
     private static final long BEGIN_MILLIS = 1_000;
+
+    /** Lanes whose work takes longer the more data there is. */
+    private static final Set<ArchiveThreads.Lane> LONG_RUNNING =
+            Set.of(ArchiveThreads.Lane.LARGE_COPIES, ArchiveThreads.Lane.BACKUPS, ArchiveThreads.Lane.REMOVALS);
 
     /**
      * This node's disk.
@@ -28,8 +31,7 @@ public final class Chores {
     public record Disk(Store store, LongSupplier limitBytes, BooleanSupplier low) {}
 
     private final ArchivingParts parts;
-    private final List<Chore> chores;
-    private volatile boolean closed;
+    private final List<PeriodicTask> tasks;
 
     /** What there is to do with an object store. */
     static Chores ofStore(ArchivingParts parts) {
@@ -46,49 +48,28 @@ public final class Chores {
     /** Creates the worker; {@link #start} sets it going. */
     Chores(ArchivingParts parts, List<Chore> chores) {
         this.parts = parts;
-        this.chores = chores;
+        this.tasks = chores.stream().map(this::taskOf).toList();
     }
 
     /** Does them from now on. */
     public void start() {
-        chores.forEach(chore -> next(chore, BEGIN_MILLIS));
+        tasks.forEach(task -> task.startAfter(BEGIN_MILLIS));
     }
 
     /** Begins none any more. */
     public void close() {
-        closed = true;
+        tasks.forEach(PeriodicTask::close);
     }
 
-    private void next(Chore chore, long delayMillis) {
-        parts.scheduler()
-                .schedule(
-                        () -> {
-                            if (closed) {
-                                return;
-                            }
-                            if ((chore.isOfEveryNode() || parts.leads().test(Replica.CATALOGUE)) && parts.isReady()) {
-                                parts.threads().execute(chore.lane(), () -> run(chore));
-                            } else {
-                                next(chore, chore.periodMillis());
-                            }
-                        },
-                        delayMillis);
+    private PeriodicTask taskOf(Chore chore) {
+        PeriodicTask task = new PeriodicTask(chore.name(), chore.periodMillis(), parts.scheduler(), () -> run(chore))
+                .withRetryDelay(RETRY_MILLIS);
+        return LONG_RUNNING.contains(chore.lane()) ? task.withLongRuns() : task;
     }
 
-    private void run(Chore chore) {
-        long delayMillis = chore.periodMillis();
-        try {
-            chore.run();
-        } catch (RuntimeException failure) {
-            delayMillis = Math.max(delayMillis, RETRY_MILLIS);
-            if (!closed) {
-                LOG.info(
-                        "{} will be tried again reason={}",
-                        chore.getClass().getSimpleName(),
-                        failure instanceof ObjectStoreException ? failure.getMessage() : failure.toString());
-            }
-        } finally {
-            next(chore, delayMillis);
-        }
+    private CompletionStage<Void> run(Chore chore) {
+        return (chore.isOfEveryNode() || parts.leads().test(Replica.CATALOGUE)) && parts.isReady()
+                ? CompletableFuture.runAsync(chore::run, run -> parts.threads().execute(chore.lane(), run))
+                : CompletableFuture.completedFuture(null);
     }
 }

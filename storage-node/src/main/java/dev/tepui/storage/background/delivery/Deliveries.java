@@ -3,6 +3,7 @@ package dev.tepui.storage.background.delivery;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -14,16 +15,12 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The deliveries of this node: one for each consumer of each table in each group whose leader is here. Two leaders of
  * different terms may deliver at once: consumers know what they have got.
  */
 public final class Deliveries {
-    private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
-
     /** How soon new tables, consumers and leaders are noticed. */
     private static final long PERIOD_MILLIS = 100;
 
@@ -47,28 +44,28 @@ public final class Deliveries {
 
     private final Parts parts;
     private final Scope scope;
+    private final PeriodicTask task;
     private volatile Map<Place, List<Delivery>> deliveries = Map.of();
 
     // What the deliveries were made for; of the scheduler's thread.
     private Catalogue catalogue;
     private Set<Integer> led = Set.of();
 
-    private volatile boolean closed;
-
     /** Creates the worker; {@link #start} sets it going. */
     public Deliveries(Parts parts, Scope scope) {
         this.parts = parts;
         this.scope = scope;
+        this.task = PeriodicTask.of("change-delivery", PERIOD_MILLIS, parts.scheduler(), this::refresh);
     }
 
     /** Delivers from now on. */
     public void start() {
-        parts.scheduler().schedule(this::tick, PERIOD_MILLIS);
+        task.start();
     }
 
     /** Begins no round any more. */
     public void close() {
-        closed = true;
+        task.close();
         deliveries.values().forEach(all -> all.forEach(Delivery::close));
     }
 
@@ -90,19 +87,6 @@ public final class Deliveries {
                 .flatMap(List::stream)
                 .map(delivery -> new Waiting(delivery.table(), delivery.consumer(), delivery.oldestAtMillis()))
                 .toList();
-    }
-
-    private void tick() {
-        if (closed) {
-            return;
-        }
-        try {
-            refresh();
-        } catch (RuntimeException failure) {
-            LOG.warn("cannot look for consumers of changes", failure);
-        } finally {
-            parts.scheduler().schedule(this::tick, PERIOD_MILLIS);
-        }
     }
 
     /** Most of the time nothing has changed: to see that must cost little, however many tables there are. */

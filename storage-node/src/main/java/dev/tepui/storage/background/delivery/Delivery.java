@@ -10,6 +10,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.task.TaskFailureLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -61,6 +62,7 @@ final class Delivery {
     private final Table table;
     private final int group;
     private final ChangeConsumer consumer;
+    private final TaskFailureLog bugs;
 
     /** How often there was a reason to look since the last time that there was nothing to do. */
     private final AtomicInteger wakes = new AtomicInteger();
@@ -107,6 +109,7 @@ final class Delivery {
         this.table = table;
         this.group = group;
         this.consumer = consumer;
+        this.bugs = new TaskFailureLog("change-delivery", parts.scheduler()::nowMillis);
     }
 
     ChangeConsumer consumer() {
@@ -178,7 +181,11 @@ final class Delivery {
         flights.clear();
         String reason = cause instanceof NotDeliveredException ? cause.getMessage() : cause.toString();
         parts.observer().failed(table.name(), consumer);
-        log(reason);
+        if (TaskFailureLog.isExpected(cause)) {
+            log(reason);
+        } else if (!closed) {
+            bugs.log("table=" + table.name() + " consumer=" + consumer.name() + " group=" + group, cause);
+        }
         note(reason.length() > REASON_MAX_LENGTH ? reason.substring(0, REASON_MAX_LENGTH) : reason);
         if (cause instanceof NotDeliveredException notDelivered) {
             again = notDelivered.again();

@@ -1,7 +1,9 @@
 package dev.tepui.storage.background.delivery;
 
+import dev.tepui.storage.task.OperationalException;
+
 /** A consumer has not taken changes, and says how to go on. The message is for people to read. */
-public final class NotDeliveredException extends RuntimeException {
+public final class NotDeliveredException extends OperationalException {
     /**
      * How to go on.
      *
@@ -15,7 +17,7 @@ public final class NotDeliveredException extends RuntimeException {
 
     /** Creates the exception, without a stack trace: nothing is wrong here. */
     public NotDeliveredException(String message, Again again) {
-        super(message, null, false, false);
+        super(message);
         this.again = again;
     }
 

@@ -1,12 +1,12 @@
 package dev.tepui.storage.background.job;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
-import dev.tepui.storage.background.maintenance.Rounds;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ public final class Jobs {
 
     private final Parts parts;
     private final Map<Class<? extends Job.Work>, JobWork> works;
-    private final Rounds rounds;
+    private final PeriodicTask rounds;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<Task, Thread> running = new ConcurrentHashMap<>();
     private final Map<Task, Pause> pauses = new ConcurrentHashMap<>();
@@ -72,7 +72,7 @@ public final class Jobs {
     public Jobs(Parts parts, Map<Class<? extends Job.Work>, JobWork> works) {
         this.parts = parts;
         this.works = Map.copyOf(works);
-        this.rounds = new Rounds("looking at jobs", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.rounds = new PeriodicTask("jobs", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Looks for jobs from now on. */

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.pool.Balance;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,22 +39,22 @@ public final class Balancing {
             Scheduler scheduler) {}
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     /** Creates it; {@link #start} sets it going. */
     public Balancing(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds("balancing groups", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = new PeriodicTask("group-balancing", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Begins. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Ends. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     private CompletionStage<Void> round() {

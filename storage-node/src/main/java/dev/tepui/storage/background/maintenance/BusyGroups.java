@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
@@ -43,7 +44,7 @@ public final class BusyGroups {
             Scheduler scheduler) {}
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     // Of the last round; there is one at a time.
     private Map<Integer, Long> applyingNanos = Map.of();
@@ -52,17 +53,17 @@ public final class BusyGroups {
     /** Creates it; {@link #start} sets it going. */
     public BusyGroups(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds("looking for busy groups", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = new PeriodicTask("hot-group-detection", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Begins. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Ends. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     private CompletionStage<Void> round() {

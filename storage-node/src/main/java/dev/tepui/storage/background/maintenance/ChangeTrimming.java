@@ -9,6 +9,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,23 +43,23 @@ public final class ChangeTrimming {
 
     private final Parts parts;
     private final Retention retention;
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     /** Creates the worker; {@link #start} sets it going. */
     public ChangeTrimming(Parts parts, Retention retention) {
         this.parts = parts;
         this.retention = retention;
-        this.rounds = new Rounds("trimming of changes", retention.periodMillis(), parts.scheduler(), this::round);
+        this.task = new PeriodicTask("change-log-trimming", retention.periodMillis(), parts.scheduler(), this::round);
     }
 
     /** Looks for old changes from now on. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Looks for them no more. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     /** One after the other: there is time, and others are in a hurry. */

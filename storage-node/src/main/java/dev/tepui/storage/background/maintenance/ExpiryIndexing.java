@@ -13,6 +13,7 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.ExpiryState;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +43,7 @@ public final class ExpiryIndexing {
     private final Groups groups;
     private final Supplier<Catalogue> catalogue;
     private final IntPredicate leads;
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     /** What need not be asked again. */
     private final Set<Noted> complete = ConcurrentHashMap.newKeySet();
@@ -64,17 +65,17 @@ public final class ExpiryIndexing {
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;
-        this.rounds = new Rounds("indexing of expiries", PERIOD_MILLIS, scheduler, this::round);
+        this.task = new PeriodicTask("ttl-indexing", PERIOD_MILLIS, scheduler, this::round);
     }
 
     /** Looks for items from now on. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Looks for them no more. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     /** A page of each table and group that is not done. */

@@ -9,13 +9,13 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,8 +23,6 @@ import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Deletes items whose time has come, in the groups whose leaders are on this node: a round every second, the groups
@@ -33,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * item that got more time at the last moment stays.
  */
 public final class ExpirySweeping {
-    private static final Logger LOG = LoggerFactory.getLogger(ExpirySweeping.class);
     private static final long PERIOD_MILLIS = 1_000;
 
     /** Items in one log entry, as BatchWriteItem has them: large ones must not keep other writes waiting for long. */
@@ -82,9 +79,9 @@ public final class ExpirySweeping {
     }
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
     private final SweepBudget budget;
-    private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
+
     private final Map<Place, Search> searches = new ConcurrentHashMap<>();
     private final Map<Integer, Long> lags = new ConcurrentHashMap<>();
     private int turn;
@@ -93,17 +90,17 @@ public final class ExpirySweeping {
     public ExpirySweeping(Parts parts) {
         this.parts = parts;
         this.budget = new SweepBudget(parts.scheduler()::nowMillis);
-        this.rounds = new Rounds("sweep", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Sweeps from now on. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Sweeps no more. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     /**
@@ -114,7 +111,7 @@ public final class ExpirySweeping {
     }
 
     /** Does not wait for its groups: one that has no majority must not hold up the others. */
-    private CompletionStage<Void> round() {
+    private void round() {
         Catalogue catalogue = parts.catalogue().get();
         OptionalLong now = parts.poolMillis().get();
         List<Table> tables = new ArrayList<>(catalogue.tables().values().stream()
@@ -129,7 +126,7 @@ public final class ExpirySweeping {
                 .removeIf(place -> !led.contains(place.group())
                         || tables.stream().noneMatch(table -> table.number() == place.table()));
         if (now.isEmpty() || led.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+            return;
         }
         budget.refill(
                 catalogue.sweeps().rate() * (double) led.size() / parts.groups().count());
@@ -138,28 +135,20 @@ public final class ExpirySweeping {
             Collections.rotate(tables, turn++ % tables.size());
         }
         for (int group : led) {
-            if (underWay.add(group)) {
-                sweep(group, tables, now.getAsLong() / 1_000);
-            }
+            task.fork("group=" + group, () -> sweep(group, tables, now.getAsLong() / 1_000))
+                    .thenAccept(lag -> lags.put(group, lag));
         }
-        return CompletableFuture.completedFuture(null);
     }
 
-    private void sweep(int group, List<Table> tables, long nowSeconds) {
+    /** Completes with the greatest lag of the tables, in seconds. */
+    private CompletionStage<Long> sweep(int group, List<Table> tables, long nowSeconds) {
         CompletionStage<Long> lag = CompletableFuture.completedFuture(0L);
         for (Table table : tables) {
             lag = lag.thenCompose(
                     before -> sweep(group, table, nowSeconds, parts.scheduler().nowMillis() + PERIOD_MILLIS)
                             .thenApply(here -> Math.max(before, here)));
         }
-        lag.whenComplete((worst, failure) -> {
-            underWay.remove(group);
-            if (failure == null) {
-                lags.put(group, worst);
-            } else {
-                LOG.info("sweep will be tried again group={} reason={}", group, failure.toString());
-            }
-        });
+        return lag;
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.group.encryption.EncryptedFiles;
-import dev.tepui.storage.group.store.StoreException;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,34 +23,19 @@ public final class FileEncrypting {
     private final List<EncryptedFiles> files;
     private int steps;
     private boolean done;
-    private boolean failing;
 
     /** Nothing happens before the first {@link #step}. */
     public FileEncrypting(List<EncryptedFiles> files) {
         this.files = List.copyOf(files);
     }
 
-    /** Does a little. What fails is tried again after a minute; only what nobody foresaw is thrown. */
+    /** Encrypts one more portion. After a failure the caller may retry. */
     public void step() {
-        steps++;
-        boolean minute = steps % STEPS_PER_MINUTE == 0;
-        if (failing && !minute) {
-            return;
+        if (!done) {
+            encrypt();
         }
-        try {
-            if (!done) {
-                encrypt();
-            }
-            if (minute) {
-                files.forEach(EncryptedFiles::destroyUnusedKeys);
-            }
-            failing = false;
-        } catch (StoreException | IllegalStateException e) {
-            LOG.warn("encrypting files will be tried again: {}", e.getMessage());
-            failing = true;
-        } catch (RuntimeException unexpected) {
-            failing = true;
-            throw unexpected;
+        if (++steps % STEPS_PER_MINUTE == 0) {
+            files.forEach(EncryptedFiles::destroyUnusedKeys);
         }
     }
 

@@ -6,12 +6,12 @@ import dev.tepui.storage.model.pool.MemberChange;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.OperationalException;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,49 +41,44 @@ public final class GroupMoves {
             Scheduler scheduler) {}
 
     private final Parts parts;
-    private final Rounds rounds;
-    private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
-    private volatile boolean closed;
+    private final PeriodicTask task;
 
     /** Creates it; {@link #start} sets it going. */
     public GroupMoves(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds("moving groups", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = PeriodicTask.of("group-moves", PERIOD_MILLIS, parts.scheduler(), this::round)
+                .withLongRuns();
     }
 
     /** Looks for something to do from now on. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Begins nothing more. */
     public void close() {
-        closed = true;
-        rounds.close();
+
+        task.close();
     }
 
-    private CompletionStage<Void> round() {
+    private void round() {
         Placement placement = parts.placement().get();
         if (placement.version() > 0) {
             parts.replicas().get().stream()
                     .filter(replica -> replica.isLeader() && placement.knows(replica.group()))
                     .forEach(leader -> look(placement, leader));
         }
-        return CompletableFuture.completedFuture(null);
     }
 
     private void look(Placement placement, Replica leader) {
         boolean needed = leader.group() == Replica.CATALOGUE
                 ? !leader.learners().equals(addresses(placement.learners(Replica.CATALOGUE)))
                 : placement.isMoving(leader.group()) || hasSurplus(placement, leader);
-        if (!needed || !underWay.add(leader.group())) {
+        if (!needed) {
             return;
         }
-        step(placement, leader).whenComplete((goOn, failure) -> {
-            underWay.remove(leader.group());
-            if (failure != null) {
-                LOG.debug("a step will be tried again group={} reason={}", leader.group(), failure.toString());
-            } else if (goOn && !closed) {
+        task.fork("group=" + leader.group(), () -> step(placement, leader)).thenAccept(goOn -> {
+            if (goOn) {
                 // The next step at once: see MemberChange.
                 look(parts.placement().get(), leader);
             }
@@ -125,7 +120,7 @@ public final class GroupMoves {
     /** To the first who takes it: the one that is preferred may be dead, and the others must not wait for it. */
     private static CompletionStage<Void> handOver(Replica leader, List<Member> candidates) {
         CompletionStage<Void> done =
-                CompletableFuture.failedFuture(new IllegalStateException("nobody can take the leadership"));
+                CompletableFuture.failedFuture(new OperationalException("no member can take over the leadership"));
         for (Member candidate : candidates) {
             done = done.exceptionallyCompose(refused -> leader.transferLeadership(candidate.address()));
         }

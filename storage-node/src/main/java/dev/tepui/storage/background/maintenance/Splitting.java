@@ -9,8 +9,10 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.OperationalException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +50,7 @@ public final class Splitting {
             Groups groups, Placements placements, IntFunction<Optional<Replica>> replica, Scheduler scheduler) {}
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
     private final AtomicLong divided = new AtomicLong();
     private volatile boolean closed;
 
@@ -58,18 +60,18 @@ public final class Splitting {
     /** Creates it; {@link #start} sets it going. */
     public Splitting(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds("dividing groups", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = new PeriodicTask("group-splitting", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Begins. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Ends. */
     public void close() {
         closed = true;
-        rounds.close();
+        task.close();
     }
 
     /** How many groups this node has divided. */
@@ -135,7 +137,7 @@ public final class Splitting {
                         return CompletableFuture.completedFuture(at);
                     }
                     if (closed || tries >= TRIES) {
-                        throw new IllegalStateException("group " + planned.group() + " answered with " + reply);
+                        throw new OperationalException("group " + planned.group() + " cannot be split yet: " + reply);
                     }
                     return afterPause(() -> divided(leader, planned, child, tries + 1));
                 });

@@ -15,6 +15,7 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.pool.capacity.Consumption;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class TableScaling {
     }
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     /** Of targets that have scheduled actions: calendars are slow to ask. Only rounds use it. */
     private final Map<ScalableDimension, Due> due = new HashMap<>();
@@ -83,17 +84,17 @@ public final class TableScaling {
     /** Creates it; {@link #start} sets it going. */
     public TableScaling(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds("scaling tables", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = new PeriodicTask("table-autoscaling", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Begins. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Ends. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     private CompletionStage<Void> round() {

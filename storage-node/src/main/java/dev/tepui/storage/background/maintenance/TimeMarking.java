@@ -4,16 +4,13 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * While tables are archived, writes each whole second into the logs of the groups whose leaders are on this node, so
@@ -21,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * the time of a group does not go back.
  */
 public final class TimeMarking {
-    private static final Logger LOG = LoggerFactory.getLogger(TimeMarking.class);
     private static final long SECOND_MILLIS = 1_000;
 
     /**
@@ -45,44 +41,41 @@ public final class TimeMarking {
             Scheduler scheduler) {}
 
     private final Parts parts;
-    private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
+    private final PeriodicTask task;
 
     // Of the scheduler's thread.
     private final Map<Integer, Long> marked = new HashMap<>();
     private Catalogue catalogue;
     private boolean archiving;
-
-    private volatile boolean closed;
+    private long lastRunMillis;
 
     /** Creates the worker; {@link #start} sets it going. */
     public TimeMarking(Parts parts) {
         this.parts = parts;
+        this.task = PeriodicTask.of("time-marking", SECOND_MILLIS, parts.scheduler(), this::round)
+                .withDelay(this::delayMillis);
     }
 
     /** Marks the seconds from now on. */
     public void start() {
-        parts.scheduler().schedule(this::tick, 0);
+        task.startAfter(0);
     }
 
     /** Marks no more. */
     public void close() {
-        closed = true;
+        task.close();
     }
 
-    private void tick() {
-        if (closed) {
-            return;
+    private void round() {
+        lastRunMillis = parts.poolMillis().get().orElse(0);
+        if (lastRunMillis > 0 && isWanted()) {
+            markAll(lastRunMillis - lastRunMillis % SECOND_MILLIS);
         }
-        long now = 0;
-        try {
-            now = parts.poolMillis().get().orElse(0);
-            if (now > 0 && isWanted()) {
-                markAll(now - now % SECOND_MILLIS);
-            }
-        } finally {
-            long untilNext = SECOND_MILLIS - now % SECOND_MILLIS;
-            parts.scheduler().schedule(this::tick, archiving ? Math.min(LOOK_MILLIS, untilNext) : untilNext);
-        }
+    }
+
+    private long delayMillis() {
+        long untilNext = SECOND_MILLIS - lastRunMillis % SECOND_MILLIS;
+        return archiving ? Math.min(LOOK_MILLIS, untilNext) : untilNext;
     }
 
     private boolean isWanted() {
@@ -100,19 +93,16 @@ public final class TimeMarking {
         for (int group = 0; group < parts.groups().count(); group++) {
             if (!parts.leads().test(group)) {
                 marked.remove(group);
-            } else if (!Long.valueOf(second).equals(marked.get(group)) && underWay.add(group)) {
-                marked.put(group, second);
+            } else if (!Long.valueOf(second).equals(marked.get(group))) {
                 mark(group, second);
             }
         }
     }
 
     private void mark(int group, long second) {
-        parts.groups().write(group, new Command.MarkTime(second)).whenComplete((done, failure) -> {
-            underWay.remove(group);
-            if (failure != null) {
-                LOG.debug("a second is not marked group={} reason={}", group, failure.toString());
-            }
+        task.fork("group=" + group, () -> {
+            marked.put(group, second);
+            return parts.groups().write(group, new Command.MarkTime(second));
         });
     }
 }

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.transaction.Finishing;
 import java.util.List;
@@ -46,12 +47,11 @@ public final class TransactionRecovery {
     private final Finishing finishing;
     private final IntPredicate leads;
     private final Scheduler scheduler;
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     /** When unfinished transactions were first seen. */
     private final Map<Place, Long> since = new ConcurrentHashMap<>();
 
-    private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
     private final AtomicLong recovered = new AtomicLong();
 
     /**
@@ -64,17 +64,17 @@ public final class TransactionRecovery {
         this.finishing = new Finishing(groups, scheduler);
         this.leads = leads;
         this.scheduler = scheduler;
-        this.rounds = new Rounds("transaction recovery", PERIOD_MILLIS, scheduler, this::round);
+        this.task = PeriodicTask.of("transaction-recovery", PERIOD_MILLIS, scheduler, this::round);
     }
 
     /** Looks for transactions from now on. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Looks no more. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     /** How many parts of transactions this node has completed for others since it started. */
@@ -89,21 +89,11 @@ public final class TransactionRecovery {
     }
 
     /** Does not wait for its groups: one that has no majority must not hold up the others. */
-    private CompletionStage<Void> round() {
+    private void round() {
         Set<Integer> led =
                 IntStream.range(0, groups.count()).filter(leads).boxed().collect(Collectors.toSet());
         since.keySet().removeIf(place -> !led.contains(place.group()));
-        for (int group : led) {
-            if (underWay.add(group)) {
-                recover(group).whenComplete((done, failure) -> {
-                    underWay.remove(group);
-                    if (failure != null) {
-                        LOG.info("recovery will be tried again group={} reason={}", group, failure.toString());
-                    }
-                });
-            }
-        }
-        return CompletableFuture.completedFuture(null);
+        led.forEach(group -> task.fork("group=" + group, () -> recover(group)));
     }
 
     private CompletionStage<Void> recover(int group) {

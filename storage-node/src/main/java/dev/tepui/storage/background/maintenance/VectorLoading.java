@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.pool.LocalVectors;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,24 +32,26 @@ public final class VectorLoading implements AutoCloseable {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().daemon().name("vectors").factory());
-    private final Rounds loading;
-    private final Rounds building;
+    private final PeriodicTask loading;
+    private final PeriodicTask building;
 
     /** Creates the worker; {@link #start} sets it going. */
     public VectorLoading(LocalVectors vectors, Scheduler scheduler) {
         this.vectors = vectors;
         this.scheduler = scheduler;
         threads.allowCoreThreadTimeOut(true);
-        loading = new Rounds(
-                "loading of vectors",
-                PERIOD_MILLIS,
-                scheduler,
-                () -> CompletableFuture.runAsync(vectors::keep, threads));
-        building = new Rounds(
-                "building of graphs",
-                PERIOD_MILLIS,
-                scheduler,
-                () -> CompletableFuture.runAsync(vectors::buildGraphs, threads));
+        loading = new PeriodicTask(
+                        "vector-loading",
+                        PERIOD_MILLIS,
+                        scheduler,
+                        () -> CompletableFuture.runAsync(vectors::keep, threads))
+                .withLongRuns();
+        building = new PeriodicTask(
+                        "hnsw-index-building",
+                        PERIOD_MILLIS,
+                        scheduler,
+                        () -> CompletableFuture.runAsync(vectors::buildGraphs, threads))
+                .withLongRuns();
     }
 
     /** Loads from now on. */

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.pool.VersionState;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.nio.ByteBuffer;
@@ -51,23 +52,23 @@ public final class VersionRise {
             Scheduler scheduler) {}
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
     private volatile List<String> keptBackBy = List.of();
 
     /** Creates it; {@link #start} sets it going. */
     public VersionRise(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds("raising the pool's version", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = new PeriodicTask("pool-version-upgrade", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Begins. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Ends. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     /** Where the pool is, as far as this node knows. */

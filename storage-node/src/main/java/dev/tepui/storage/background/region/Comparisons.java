@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.region;
 
-import dev.tepui.storage.background.maintenance.Rounds;
 import dev.tepui.storage.background.region.Comparing.Waiting;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
@@ -11,6 +10,7 @@ import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.model.table.TableReplicas;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionLink;
 import java.util.HashMap;
@@ -65,7 +65,7 @@ public final class Comparisons implements AutoCloseable {
 
     private final Parts parts;
     private final Waiting patience = new Patience();
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     /** Comparisons wait for answers, so they have a thread of their own. */
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
@@ -82,24 +82,25 @@ public final class Comparisons implements AutoCloseable {
     /** Creates it; {@link #start} sets it going. */
     public Comparisons(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds(
-                "comparing tables with those of other regions",
-                Math.min(LOOK_MAX_MILLIS, parts.periodMillis()),
-                parts.scheduler(),
-                () -> CompletableFuture.runAsync(this::round, executor));
+        this.task = new PeriodicTask(
+                        "region-anti-entropy",
+                        Math.min(LOOK_MAX_MILLIS, parts.periodMillis()),
+                        parts.scheduler(),
+                        () -> CompletableFuture.runAsync(this::round, executor))
+                .withLongRuns();
     }
 
     /** Begins; without other regions there is nothing to do. */
     public void start() {
         if (parts.link().here() != null) {
-            rounds.start();
+            task.start();
         }
     }
 
     /** Ends, also what is under way. */
     @Override
     public void close() {
-        rounds.close();
+        task.close();
         executor.shutdownNow();
     }
 

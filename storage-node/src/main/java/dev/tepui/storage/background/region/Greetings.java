@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.region;
 
-import dev.tepui.storage.background.maintenance.Rounds;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
@@ -17,6 +16,7 @@ import dev.tepui.storage.model.table.TableReplicas;
 import dev.tepui.storage.pool.catalogue.SentChanges;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionLink;
 import java.util.HashMap;
@@ -82,7 +82,7 @@ public final class Greetings {
     }
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
     private final Map<String, Heard> heard = new ConcurrentHashMap<>();
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
@@ -92,17 +92,17 @@ public final class Greetings {
     /** Creates it; {@link #start} sets it going. */
     public Greetings(Parts parts) {
         this.parts = parts;
-        this.rounds = new Rounds("joining tables of other regions", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = new PeriodicTask("region-peer-polling", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Begins. */
     public void start() {
-        rounds.start();
+        task.start();
     }
 
     /** Ends. */
     public void close() {
-        rounds.close();
+        task.close();
     }
 
     private CompletionStage<Void> round() {

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.region;
 
-import dev.tepui.storage.background.maintenance.Rounds;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
@@ -12,11 +11,13 @@ import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.pool.catalogue.ConsumerSettling;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,41 +46,42 @@ final class LongAway {
             long awayMillis) {}
 
     private final Parts parts;
-    private final Rounds rounds;
+    private final PeriodicTask task;
 
     LongAway(Parts parts) {
         this.parts = parts;
-        rounds = new Rounds(
-                "looking for regions that are away for long",
+        task = PeriodicTask.of(
+                "region-backlog-limit",
                 Math.min(PERIOD_MAX_MILLIS, parts.awayMillis() / 10),
                 parts.scheduler(),
                 this::round);
     }
 
     void start() {
-        rounds.start();
+        task.start();
     }
 
     void close() {
-        rounds.close();
+        task.close();
     }
 
-    private CompletionStage<Void> round() {
-        CompletionStage<Void> done = CompletableFuture.completedFuture(null);
+    private void round() {
         if (parts.leads().getAsBoolean()) {
-            for (Table table : parts.tables().current().tables().values()) {
-                for (TableReplica replica : table.consumers().replicas().joined()) {
-                    for (int group = 0; group < parts.groups().count(); group++) {
-                        int one = group;
-                        done = done.thenCompose(before -> look(one, table, replica));
-                    }
-                }
+            IntStream.range(0, parts.groups().count())
+                    .forEach(group -> task.fork("group=" + group, () -> check(group)));
+        }
+    }
+
+    private CompletionStage<Void> check(int group) {
+        CompletionStage<Void> done = NOTHING;
+        for (Table table : parts.tables().current().tables().values()) {
+            for (TableReplica replica : table.consumers().replicas().joined()) {
+                done = done.thenCompose(before -> look(group, table, replica));
             }
         }
         return done;
     }
 
-    /** A group that does not answer is asked again in the next round. */
     private CompletionStage<Void> look(int group, Table table, TableReplica replica) {
         String capture = ConsumerSettling.captureOf(replica);
         return parts.groups()
@@ -91,8 +93,7 @@ final class LongAway {
                     return known == null || !known.isDelivered()
                             ? NOTHING
                             : look(group, table, replica, known.progress().passed());
-                })
-                .exceptionally(silent -> null);
+                });
     }
 
     private CompletionStage<Void> look(int group, Table table, TableReplica replica, Position passed) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.consensus;
 
+import dev.tepui.storage.task.OperationalException;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
@@ -23,10 +24,10 @@ public interface Messenger {
     CompletionStage<byte[]> send(String address, byte[] request, Duration timeout);
 
     /** The request did not leave this node. */
-    final class NotSentException extends RuntimeException {
+    final class NotSentException extends OperationalException {
         /** Creates the exception; {@code message} says why for logs. */
         public NotSentException(String message) {
-            super(message, null, false, false);
+            super(message);
         }
     }
 }

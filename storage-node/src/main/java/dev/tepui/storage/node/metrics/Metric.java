@@ -309,6 +309,18 @@ public enum Metric {
     /** Negative afterwards. {@code use}: {@code api}, or {@code members} for connections between these. */
     CERTIFICATE_EXPIRY_SECONDS(
             "tepui_certificate_expiry_seconds", "Time until a certificate of the node expires, in seconds.", "use"),
+    /** A run that finds nothing to do is a success. Counts from the task's start until its first success. */
+    TASK_LAST_SUCCESS_AGE_SECONDS(
+            "tepui_background_task_last_success_age_seconds",
+            "Time since a background task last succeeded, in seconds.",
+            "task"),
+    /** The task's period plus ten minutes. It grows by up to a day while a long-running task is in one run. */
+    TASK_MAX_SUCCESS_AGE_SECONDS(
+            "tepui_background_task_max_success_age_seconds",
+            "Time without a success after which a background task counts as stalled, in seconds.",
+            "task"),
+    /** {@code kind}: {@code expected}, such as a leader change or a timeout, or {@code unexpected}. */
+    TASK_FAILURES("tepui_background_task_failures_total", "Failed runs of a background task.", "task", "kind"),
     /** Names the version. */
     BUILD("tepui_build_info", "Always 1; the label tells the version.", "version");
 

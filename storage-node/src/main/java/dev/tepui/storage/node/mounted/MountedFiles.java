@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.mounted;
 
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -104,12 +106,8 @@ public final class MountedFiles<T> implements Supplier<T> {
 
     /** Looks each second from now on whether they have changed, in the scheduler's thread. */
     public void watch(Scheduler scheduler) {
-        scheduler.schedule(
-                () -> {
-                    watch(scheduler);
-                    look();
-                },
-                LOOK_MILLIS);
+        String name = variable.toLowerCase(Locale.ROOT).replace("tepui_", "").replace('_', '-');
+        PeriodicTask.of("reload-" + name, LOOK_MILLIS, scheduler, this::look).start();
     }
 
     /** Looks once whether they have changed. Never throws. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.node.tls;
 
 import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.node.mounted.MountedFiles;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -142,10 +143,11 @@ public final class NodeTls {
      * @param afterwards called after each look
      */
     public void watch(Scheduler scheduler, Runnable afterwards) {
-        // First: whatever fails now, the next look is taken.
-        scheduler.schedule(() -> watch(scheduler, afterwards), LOOK_MILLIS);
-        look();
-        afterwards.run();
+        PeriodicTask.of("reload-tls", LOOK_MILLIS, scheduler, () -> {
+                    look();
+                    afterwards.run();
+                })
+                .startNow();
     }
 
     /** Looks once whether files have changed. */

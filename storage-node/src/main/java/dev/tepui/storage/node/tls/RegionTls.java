@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.tls;
 
 import dev.tepui.storage.node.mounted.MountedFiles;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.Peers;
 import dev.tepui.storage.pool.region.Peers.Endpoint;
@@ -97,8 +98,7 @@ public final class RegionTls {
 
     /** Looks from now on whether files have changed. */
     public void watch(Scheduler scheduler) {
-        scheduler.schedule(() -> watch(scheduler), LOOK_MILLIS);
-        look();
+        PeriodicTask.of("reload-region-tls", LOOK_MILLIS, scheduler, this::look).startNow();
     }
 
     /** Looks once whether files have changed. */

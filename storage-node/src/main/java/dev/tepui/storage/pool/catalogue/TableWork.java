@@ -2,10 +2,11 @@ package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -33,8 +34,7 @@ public final class TableWork {
     private final BooleanSupplier leading;
     private final Scheduler scheduler;
     private final Map<Integer, Long> waiting = new ConcurrentHashMap<>();
-    private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
-    private volatile boolean closed;
+    private final PeriodicTask task;
 
     /** Creates the worker; {@link #start} sets it going. */
     public TableWork(
@@ -43,32 +43,24 @@ public final class TableWork {
         this.catalogue = catalogue;
         this.leading = leading;
         this.scheduler = scheduler;
+        this.task = PeriodicTask.of("table-changes", PERIOD_MILLIS, scheduler, this::round);
     }
 
     /** Looks for work from now on. */
     public void start() {
-        scheduler.schedule(this::tick, PERIOD_MILLIS);
+        task.start();
     }
 
     /** Looks for work no more. */
     public void close() {
-        closed = true;
+        task.close();
     }
 
-    private void tick() {
-        if (closed) {
-            return;
-        }
-        try {
-            long now = scheduler.nowMillis();
-            waiting.values().removeIf(until -> until <= now);
-            if (leading.getAsBoolean()) {
-                catalogue.get().tables().values().forEach(this::look);
-            }
-        } catch (RuntimeException failure) {
-            LOG.warn("cannot look for tables with something left to do: {}", failure.toString());
-        } finally {
-            scheduler.schedule(this::tick, PERIOD_MILLIS);
+    private void round() {
+        long now = scheduler.nowMillis();
+        waiting.values().removeIf(until -> until <= now);
+        if (leading.getAsBoolean()) {
+            catalogue.get().tables().values().forEach(this::look);
         }
     }
 
@@ -77,23 +69,18 @@ public final class TableWork {
             return;
         }
         for (TableStep step : steps) {
-            if (step.isNeeded(table) && underWay.size() < TABLES_MAX && underWay.add(table.number())) {
-                take(step, table);
+            if (step.isNeeded(table) && task.runningSubtasks() < TABLES_MAX) {
+                task.fork("table=" + table.name(), () -> take(step, table));
             }
         }
     }
 
-    private void take(TableStep step, Table table) {
-        String name = step.getClass().getSimpleName();
-        step.take(table).whenComplete((done, failure) -> {
-            if (failure == null && !done) {
+    private CompletionStage<Void> take(TableStep step, Table table) {
+        return step.take(table).thenAccept(done -> {
+            if (done) {
+                LOG.info("{} done table={} number={}", step.getClass().getSimpleName(), table.name(), table.number());
+            } else {
                 waiting.put(table.number(), scheduler.nowMillis() + WAIT_MILLIS);
-            }
-            underWay.remove(table.number());
-            if (failure == null && done) {
-                LOG.info("{} done table={} number={}", name, table.name(), table.number());
-            } else if (failure != null) {
-                LOG.info("{} will be tried again table={} reason={}", name, table.name(), failure.toString());
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.load;
 
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
 import java.util.ArrayDeque;
@@ -56,22 +57,23 @@ public final class LoadMeter {
 
     private OptionalDouble writeUnitsCeiling = OptionalDouble.empty();
     private volatile MemberLoad load;
-    private volatile boolean closed;
+    private final PeriodicTask task;
 
     /** Creates it; {@link #start} sets it going. */
     public LoadMeter(Sources sources, Scheduler scheduler) {
         this.sources = sources;
         this.scheduler = scheduler;
+        this.task = PeriodicTask.of("load-sampling", LOOK_MILLIS, scheduler, this::look);
     }
 
     /** Looks from now on. */
     public void start() {
-        look();
+        task.startNow();
     }
 
     /** Looks no more. */
     public void close() {
-        closed = true;
+        task.close();
     }
 
     /** The last minute; empty during the first one. */
@@ -80,22 +82,16 @@ public final class LoadMeter {
     }
 
     private void look() {
-        if (closed) {
-            return;
-        }
-        try {
-            Look now = new Look(
-                    scheduler.nowMillis(),
-                    sources.processors().usedNanos().getAsLong(),
-                    sources.readUnits().getAsDouble(),
-                    sources.writeUnits().getAsDouble(),
-                    sources.refused().getAsLong());
-            looks.addLast(now);
-            if (looks.size() == LOOKS) {
-                load = between(looks.removeFirst(), now);
-            }
-        } finally {
-            scheduler.schedule(this::look, LOOK_MILLIS);
+
+        Look now = new Look(
+                scheduler.nowMillis(),
+                sources.processors().usedNanos().getAsLong(),
+                sources.readUnits().getAsDouble(),
+                sources.writeUnits().getAsDouble(),
+                sources.refused().getAsLong());
+        looks.addLast(now);
+        if (looks.size() == LOOKS) {
+            load = between(looks.removeFirst(), now);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.load.LoadMessage.Agreement;
 import dev.tepui.storage.pool.load.LoadMessage.Report;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
@@ -91,22 +92,23 @@ public final class LoadReports {
     private long measuredAtMillis;
     private long agreedAtMillis;
     private volatile boolean told;
-    private volatile boolean closed;
+    private final PeriodicTask task;
 
     /** Creates it; {@link #start} sets it going. */
     public LoadReports(Parts parts) {
         this.parts = parts;
         this.work = new GroupWork(new GroupWork.Sources(parts.processors(), parts.replicas(), parts.readingNanos()));
+        this.task = PeriodicTask.of("load-reporting", LOOK_MILLIS, parts.scheduler(), this::look);
     }
 
     /** Measures and tells from now on. */
     public void start() {
-        look();
+        task.startNow();
     }
 
     /** Tells no more. */
     public void close() {
-        closed = true;
+        task.close();
     }
 
     /** What groups carry, as far as this node knows. */
@@ -156,21 +158,15 @@ public final class LoadReports {
     }
 
     private void look() {
-        if (closed) {
-            return;
+
+        long now = parts.scheduler().nowMillis();
+        if (own == null || now - measuredAtMillis >= PERIOD_MILLIS) {
+            own = new Report(parts.self().address(), parts.disk().get().usedShare(), work.shares(now));
+            measuredAtMillis = now;
+            told = false;
         }
-        try {
-            long now = parts.scheduler().nowMillis();
-            if (own == null || now - measuredAtMillis >= PERIOD_MILLIS) {
-                own = new Report(parts.self().address(), parts.disk().get().usedShare(), work.shares(now));
-                measuredAtMillis = now;
-                told = false;
-            }
-            if (!told && parts.placements().poolVersion() >= PoolVersion.SPLITS) {
-                tell();
-            }
-        } finally {
-            parts.scheduler().schedule(this::look, LOOK_MILLIS);
+        if (!told && parts.placements().poolVersion() >= PoolVersion.SPLITS) {
+            tell();
         }
     }
 

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.pool.MemberChange;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PreferredLeaders;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class Leadership {
     private final Preference preference;
     private final MemberCalls calls;
     private final BooleanSupplier ready;
+    private final PeriodicTask task;
 
     /** Since when this node leads a group; used by one task at a time. */
     private final Map<Integer, Long> leadingSinceMillis = new HashMap<>();
@@ -66,11 +68,12 @@ public final class Leadership {
         this.preference = preference;
         this.calls = new MemberCalls(parts);
         this.ready = parts.ready();
+        this.task = PeriodicTask.of("leader-balancing", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
     /** Spreads leaderships from now on. */
     public void start() {
-        parts.scheduler().schedule(this::tick, PERIOD_MILLIS);
+        task.start();
     }
 
     /** Whether this node gives leaderships away at the moment; it then reports not ready. */
@@ -81,6 +84,7 @@ public final class Leadership {
     /** Spreads no more. */
     public void close() {
         closed = true;
+        task.close();
     }
 
     /**
@@ -105,16 +109,9 @@ public final class Leadership {
                 .completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
-    private void tick() {
-        if (closed) {
-            return;
-        }
-        try {
-            if (!draining()) {
-                spread();
-            }
-        } finally {
-            parts.scheduler().schedule(this::tick, PERIOD_MILLIS);
+    private void round() {
+        if (!draining()) {
+            spread();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.membership;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -47,12 +48,11 @@ public final class PoolClock {
 
     private final Parts parts;
     private final List<Member> cell;
+    private final PeriodicTask task;
     private final Map<Member, Comparison> comparisons = new ConcurrentHashMap<>();
 
     /** How much the time is ahead of this node's monotonic clock: every request asks. */
     private volatile OptionalLong ahead = OptionalLong.empty();
-
-    private volatile boolean closed;
 
     /** Creates the clock; {@link #start} lets it ask the others. */
     public PoolClock(Parts parts) {
@@ -60,17 +60,18 @@ public final class PoolClock {
         this.cell = parts.members().members().stream()
                 .filter(member -> member.cell() == parts.self().cell())
                 .toList();
+        this.task = PeriodicTask.of("pool-clock", ASK_MILLIS, parts.scheduler(), this::askAll);
         compareOwn();
     }
 
     /** Asks the others from now on. */
     public void start() {
-        ask();
+        task.startNow();
     }
 
     /** Asks no more. */
     public void close() {
-        closed = true;
+        task.close();
     }
 
     /** Epoch milliseconds; empty while fewer than a majority of the clocks are known. */
@@ -106,16 +107,9 @@ public final class PoolClock {
                 .array());
     }
 
-    private void ask() {
-        if (closed) {
-            return;
-        }
-        try {
-            compareOwn();
-            cell.stream().filter(member -> !member.equals(parts.self())).forEach(this::ask);
-        } finally {
-            parts.scheduler().schedule(this::ask, ASK_MILLIS);
-        }
+    private void askAll() {
+        compareOwn();
+        cell.stream().filter(member -> !member.equals(parts.self())).forEach(this::ask);
     }
 
     /** Who does not answer is asked again with the next round. */

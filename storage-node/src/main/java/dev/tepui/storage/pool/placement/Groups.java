@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.task.OperationalException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -64,10 +65,10 @@ public interface Groups {
     CompletionStage<ReadReply> read(int group, Read read, boolean consistent);
 
     /** Nothing was done, or only read: no leader, no majority or too much work at the moment. */
-    class UnavailableException extends RuntimeException {
+    class UnavailableException extends OperationalException {
         /** Creates the exception; the message is for logs. */
         public UnavailableException(String message) {
-            super(message, null, false, false);
+            super(message);
         }
     }
 
@@ -100,10 +101,10 @@ public interface Groups {
     }
 
     /** The write may or may not have been applied, or still may be. */
-    final class OutcomeUnknownException extends RuntimeException {
+    final class OutcomeUnknownException extends OperationalException {
         /** Creates the exception; the message is for logs. */
         public OutcomeUnknownException(String message) {
-            super(message, null, false, false);
+            super(message);
         }
     }
 }

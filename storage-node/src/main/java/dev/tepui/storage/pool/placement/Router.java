@@ -68,6 +68,7 @@ public final class Router implements Groups {
     private final AtomicLong callsInFlight = new AtomicLong();
     private final AtomicLong bytesInFlight = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
+    private final PeriodicTask deadlines;
     private volatile boolean closed;
 
     /** Creates the router and starts watching deadlines. */
@@ -75,7 +76,8 @@ public final class Router implements Groups {
         this.parts = parts;
         this.targets = new Targets(parts.placement(), parts.self());
         this.failures = new FailureLog(parts.scheduler());
-        parts.scheduler().schedule(this::sweep, SWEEP_MILLIS);
+        this.deadlines = PeriodicTask.of("request-deadlines", SWEEP_MILLIS, parts.scheduler(), this::sweep);
+        deadlines.start();
     }
 
     @Override
@@ -234,8 +236,8 @@ public final class Router implements Groups {
     private void sweep() {
         long now = parts.scheduler().nowMillis();
         inFlight.forEach(call -> call.expire(now));
-        if (!closed) {
-            parts.scheduler().schedule(this::sweep, SWEEP_MILLIS);
+        if (closed) {
+            deadlines.close();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.protection;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class Shortages {
     private final Concerned volumes = new Concerned("volume");
     private final Concerned vectors = new Concerned("memory for vectors");
     private volatile Disk disk;
-    private volatile boolean closed;
+    private final PeriodicTask task;
     /** Touched by one task after the other. */
     private int looks;
 
@@ -104,16 +105,17 @@ public final class Shortages {
     public Shortages(Parts parts) {
         this.parts = parts;
         this.disk = look(false);
+        this.task = PeriodicTask.of("free-space-polling", LOOK_MILLIS, parts.scheduler(), this::lookAgain);
     }
 
     /** Looks and asks from now on. */
     public void start() {
-        lookAgain();
+        task.startNow();
     }
 
     /** Asks no more. */
     public void close() {
-        closed = true;
+        task.close();
     }
 
     /** This node's volume as it was a moment ago. */
@@ -159,20 +161,14 @@ public final class Shortages {
     }
 
     private void lookAgain() {
-        if (closed) {
-            return;
+
+        disk = look(disk.low());
+        volumes.note(parts.self(), disk.low());
+        vectors.note(parts.self(), parts.vectors().getAsBoolean());
+        if (disk.nearlyLow() || looks % LOOKS_PER_QUESTION == 0) {
+            askAll();
         }
-        try {
-            disk = look(disk.low());
-            volumes.note(parts.self(), disk.low());
-            vectors.note(parts.self(), parts.vectors().getAsBoolean());
-            if (disk.nearlyLow() || looks % LOOKS_PER_QUESTION == 0) {
-                askAll();
-            }
-            looks++;
-        } finally {
-            parts.scheduler().schedule(this::lookAgain, LOOK_MILLIS);
-        }
+        looks++;
     }
 
     private void askAll() {

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.task.OperationalException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -45,12 +46,12 @@ public interface Provisioning {
     CompletionStage<Table> delete(Table table, Attempt attemptOrNull);
 
     /** The request is refused; {@code kind} in DynamoDB's terms. */
-    final class RefusedException extends RuntimeException {
+    final class RefusedException extends OperationalException {
         private final Reply.Refused.Kind kind;
 
         /** Creates the exception with the text for the client. */
         public RefusedException(Reply.Refused.Kind kind, String message) {
-            super(message, null, false, false);
+            super(message);
             this.kind = kind;
         }
 

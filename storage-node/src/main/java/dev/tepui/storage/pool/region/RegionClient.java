@@ -4,6 +4,7 @@ import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.region.Greeting;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.Question;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -50,19 +51,20 @@ public final class RegionClient implements RegionLink, AutoCloseable {
     /** Those that have not said their time yet. */
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
-    private volatile boolean closed;
+    private final PeriodicTask task;
 
     /** Connects to nobody before {@link #start}, or the first call. */
     public RegionClient(Parts parts) {
         this.parts = parts;
+        this.task = PeriodicTask.of("region-reachability", LOOK_MILLIS, parts.scheduler(), this::checkAll);
     }
 
     /** Watches from now on which regions answer. */
     public void start() {
-        if (closed) {
-            return;
-        }
-        parts.scheduler().schedule(this::start, LOOK_MILLIS);
+        task.startNow();
+    }
+
+    private void checkAll() {
         List<String> others = others();
         contacts.keySet().retainAll(others);
         connections.keySet().stream()
@@ -178,7 +180,7 @@ public final class RegionClient implements RegionLink, AutoCloseable {
     /** Ends all connections. */
     @Override
     public void close() {
-        closed = true;
+        task.close();
         connections.values().forEach(RegionConnection::close);
     }
 }

@@ -4,6 +4,7 @@ import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.region.Greeting;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.Question;
+import dev.tepui.storage.task.OperationalException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -66,10 +67,10 @@ public interface RegionLink {
     }
 
     /** Nobody answered, or not what was asked. The message is for people to read. */
-    final class UnreachableException extends RuntimeException {
+    final class UnreachableException extends OperationalException {
         /** Creates the exception, without a stack trace: nothing is wrong here. */
         public UnreachableException(String message) {
-            super(message, null, false, false);
+            super(message);
         }
     }
 }

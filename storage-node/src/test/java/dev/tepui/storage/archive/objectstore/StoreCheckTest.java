@@ -34,7 +34,7 @@ class StoreCheckTest {
     @Test
     void shouldSayThatThereIsNone() {
         try (StoreCheck check = new StoreCheck(ObjectStores.none().ofPool(), "default-a-0")) {
-            check.start();
+            check.start(monitor -> {});
             assertThat(check.state()).isEqualTo(new State(false, null));
         }
     }

@@ -36,6 +36,7 @@ import dev.tepui.storage.pool.region.Peers;
 import dev.tepui.storage.pool.region.Peers.Endpoint;
 import dev.tepui.storage.pool.region.Peers.Peer;
 import dev.tepui.storage.pool.region.RegionContact;
+import dev.tepui.storage.task.TaskMonitor;
 import dev.tepui.storage.wire.error.ApiError;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
@@ -365,6 +366,7 @@ class MetricsTest {
         countDeliveries();
         countItemsOfRegions();
         watchAuthorities();
+        new TaskMetrics(List::of).register(registry);
 
         assertThat(registry.getSampleValue(Metric.RAFT_LAG_ENTRIES.id(), new String[] {"group"}, new String[] {"3"}))
                 .isEqualTo(2.0);
@@ -388,6 +390,21 @@ class MetricsTest {
                         Metric.CERTIFICATE_EXPIRY_SECONDS.id(), new String[] {"use"}, new String[] {"api"}))
                 .isEqualTo(60.0);
         checkDocumented();
+    }
+
+    @Test
+    void shouldExportTheHealthOfBackgroundTasks() throws IOException {
+        new TaskMetrics(() -> List.of(new TaskMonitor.Health("jobs", 1_500, 600_250, 3, 1))).register(registry);
+
+        StringWriter text = new StringWriter();
+        TextFormat.write004(text, registry.metricFamilySamples());
+
+        assertThat(text.toString())
+                .contains(
+                        "tepui_background_task_last_success_age_seconds{task=\"jobs\",} 1.5",
+                        "tepui_background_task_max_success_age_seconds{task=\"jobs\",} 600.25",
+                        "tepui_background_task_failures_total{task=\"jobs\",kind=\"expected\",} 3.0",
+                        "tepui_background_task_failures_total{task=\"jobs\",kind=\"unexpected\",} 1.0");
     }
 
     private void checkDocumented() throws IOException {

@@ -188,7 +188,7 @@ class NodeTlsTest {
             throw new IllegalStateException("connections cannot be renewed");
         };
         NodeTls tls = api();
-        assertThatThrownBy(() -> tls.watch(scheduler, failing)).isInstanceOf(IllegalStateException.class);
+        tls.watch(scheduler, failing);
         assertThat(scheduled).hasSize(1);
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.dax.client;
 import dev.tepui.storage.api.dax.cbor.CborWriter;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -42,8 +44,6 @@ public final class Nodes {
 
     private final Supplier<MemberList> members;
     private final Member self;
-    private final Scheduler scheduler;
-    private final Executor blocking;
     private final Resolver resolver;
 
     /** By host name; hosts without are gone. Empty until names can be resolved. */
@@ -62,20 +62,13 @@ public final class Nodes {
     Nodes(Supplier<MemberList> members, Member self, Scheduler scheduler, Executor blocking, Resolver resolver) {
         this.members = members;
         this.self = self;
-        this.scheduler = scheduler;
-        this.blocking = blocking;
         this.resolver = resolver;
-        look();
-    }
-
-    private void look() {
-        blocking.execute(() -> {
-            try {
-                resolve();
-            } finally {
-                scheduler.schedule(this::look, PERIOD_MILLIS);
-            }
-        });
+        new PeriodicTask(
+                        "dax-endpoint-resolution",
+                        PERIOD_MILLIS,
+                        scheduler,
+                        () -> CompletableFuture.runAsync(this::resolve, blocking))
+                .startNow();
     }
 
     /** Who cannot find himself cannot say of others that they are gone. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import dev.tepui.storage.task.TaskMonitor;
 import java.util.Collection;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,6 +17,7 @@ final class LogPurge implements AutoCloseable {
 
     private final RaftSettings settings;
     private final LogStore store;
+    private final TaskMonitor monitor;
     private final Collection<RaftReplica> replicas;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-purge").factory());
@@ -25,18 +27,19 @@ final class LogPurge implements AutoCloseable {
         this.store = store;
         this.replicas = replicas;
         int interval = settings.purgeIntervalMs();
-        timer.scheduleWithFixedDelay(this::run, interval, interval, TimeUnit.MILLISECONDS);
+        this.monitor = new TaskMonitor("raft-log-purge", interval);
+        timer.scheduleWithFixedDelay(() -> monitor.run(this::run), interval, interval, TimeUnit.MILLISECONDS);
+    }
+
+    TaskMonitor monitor() {
+        return monitor;
     }
 
     private void run() {
-        try {
-            // The purges of last time.
-            store.dropPurged();
-            if (replicas.stream().anyMatch(replica -> isDue(replica, 1))) {
-                replicas.stream().filter(replica -> isDue(replica, 2)).forEach(LogPurge::purge);
-            }
-        } catch (RuntimeException e) {
-            LOG.warn("purging the Raft log failed", e);
+        // The purges of last time.
+        store.dropPurged();
+        if (replicas.stream().anyMatch(replica -> isDue(replica, 1))) {
+            replicas.stream().filter(replica -> isDue(replica, 2)).forEach(LogPurge::purge);
         }
     }
 

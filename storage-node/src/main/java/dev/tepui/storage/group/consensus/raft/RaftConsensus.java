@@ -9,6 +9,7 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.TaskMonitor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -328,6 +329,11 @@ public final class RaftConsensus implements Consensus {
     @Override
     public List<Replica> replicas() {
         return List.copyOf(replicas.values());
+    }
+
+    /** The health of the task that purges the Raft log. */
+    public TaskMonitor purgeMonitor() {
+        return purge.monitor();
     }
 
     @Override

@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.task.OperationalException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -221,14 +222,14 @@ final class RaftReplica implements Replica, GroupStateMachine.Listener {
             }
             target = member.get();
             if (!lease.alivePeers().contains(target)) {
-                result.completeExceptionally(new IllegalStateException(address + " has not answered lately"));
+                result.completeExceptionally(new OperationalException(address + " has not answered lately"));
                 return result;
             }
         }
         handOvers.add(result);
         com.alipay.sofa.jraft.Status status = node.transferLeadershipTo(target);
         if (!status.isOk()) {
-            result.completeExceptionally(new IllegalStateException("group " + group + ": no hand-over: " + status));
+            result.completeExceptionally(new OperationalException("group " + group + ": no hand-over: " + status));
         } else if (target.equals(node.getNodeId().getPeerId())) {
             result.complete(null);
         }
@@ -251,7 +252,7 @@ final class RaftReplica implements Replica, GroupStateMachine.Listener {
     private CompletionStage<List<PeerId>> settledPeers() {
         return confirmed().thenCompose(ignored -> {
             if (changes.get() > 0) {
-                return CompletableFuture.failedFuture(new IllegalStateException("members are being changed"));
+                return CompletableFuture.failedFuture(new OperationalException("members are being changed"));
             }
             // In this order: what is read here is committed when nothing is under way afterwards.
             List<PeerId> peers = node.getCurrentConf().listPeers();
@@ -294,7 +295,7 @@ final class RaftReplica implements Replica, GroupStateMachine.Listener {
             return Peers.find(node.getCurrentConf().listPeers(), address)
                     .map(member -> change(done -> node.removePeer(member, done)))
                     .orElseGet(() -> CompletableFuture.failedFuture(
-                            new IllegalStateException(address + " is just being removed")));
+                            new OperationalException(address + " is just being removed")));
         });
     }
 
@@ -322,7 +323,7 @@ final class RaftReplica implements Replica, GroupStateMachine.Listener {
         }
         return member.get().equals(peer)
                 ? settled()
-                : CompletableFuture.failedFuture(new IllegalStateException("group " + group + ": " + address
+                : CompletableFuture.failedFuture(new OperationalException("group " + group + ": " + address
                         + " lost its data; remove the member before it is added anew"));
     }
 
@@ -373,7 +374,7 @@ final class RaftReplica implements Replica, GroupStateMachine.Listener {
                     result.complete(null);
                 } else {
                     result.completeExceptionally(
-                            new IllegalStateException("group " + group + ": members not changed: " + status));
+                            new OperationalException("group " + group + ": members not changed: " + status));
                 }
             });
         } catch (RuntimeException e) {
@@ -474,6 +475,6 @@ final class RaftReplica implements Replica, GroupStateMachine.Listener {
         }
         outstanding.forEach(proposal -> proposal.complete(new Unknown("stopping")));
         barriers.forEach(barrier -> barrier.completeExceptionally(new NotLeaderException(group)));
-        handOvers.forEach(handOver -> handOver.completeExceptionally(new IllegalStateException("stopping")));
+        handOvers.forEach(handOver -> handOver.completeExceptionally(new OperationalException("stopping")));
     }
 }

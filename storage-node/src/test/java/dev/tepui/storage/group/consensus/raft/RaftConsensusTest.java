@@ -9,6 +9,7 @@ import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.OperationalException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -468,7 +469,7 @@ class RaftConsensusTest {
                 try {
                     get(pool.leader(0).replica(0).transferLeadership(address));
                 } catch (ExecutionException inVain) {
-                    assertThat(inVain.getCause()).isInstanceOfAny(TimeoutException.class, IllegalStateException.class);
+                    assertThat(inVain.getCause()).isInstanceOfAny(TimeoutException.class, OperationalException.class);
                 }
             }
             return done.call();
