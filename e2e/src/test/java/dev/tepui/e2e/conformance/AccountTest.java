@@ -28,7 +28,6 @@ class AccountTest {
     }
 
     @Test
-    @LocalDiffers("does not know the operation")
     void shouldTellTheEndpoint() {
         assertThat(client.describeEndpoints().endpoints())
                 .singleElement()
@@ -38,7 +37,6 @@ class AccountTest {
     }
 
     @Test
-    @LocalDiffers("does not know the operation")
     void shouldTellThatThereIsNoPointInTimeRecovery() {
         assertThat(client.describeContinuousBackups(request -> request.tableName(endpoint.simpleTable()))
                         .continuousBackupsDescription()

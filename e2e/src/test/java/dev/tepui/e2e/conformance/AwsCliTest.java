@@ -76,7 +76,6 @@ class AwsCliTest {
 
     /** The example of the manual. */
     @Test
-    @LocalDiffers("has no Application Auto Scaling")
     void shouldScaleATable() {
         String table = endpoint.createTable("cli", request -> {
             Schema.partitionKey(request, "pk", ScalarAttributeType.S);
@@ -134,7 +133,6 @@ class AwsCliTest {
     }
 
     @Test
-    @LocalDiffers("knows no tags")
     void shouldTagATable() {
         String table = newTable();
         String arn = endpoint.client()
@@ -154,7 +152,6 @@ class AwsCliTest {
     }
 
     @Test
-    @LocalDiffers("has no backups")
     void shouldBackUpAndRestoreATable() {
         String table = newTable();
         String recovery = "PointInTimeRecoveryEnabled=";

@@ -31,7 +31,6 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndex;
 
 /** Backups on demand, and the restoration of tables from them and to any second. */
 @Conformance
-@LocalDiffers("has no backups")
 class BackupsTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(200);

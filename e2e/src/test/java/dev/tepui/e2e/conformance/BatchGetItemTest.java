@@ -88,7 +88,6 @@ class BatchGetItemTest {
     }
 
     @Test
-    @LocalDiffers("does not count them")
     void shouldCountItemsThatAreNotThere() {
         assertThat(client.batchGetItem(request -> request.requestItems(Map.of(
                                         simple,

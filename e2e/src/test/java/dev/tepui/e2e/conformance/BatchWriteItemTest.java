@@ -84,7 +84,6 @@ class BatchWriteItemTest {
     }
 
     @Test
-    @LocalDiffers("tells no sizes")
     void shouldTellTheSizesOfItemCollections() {
         BatchWriteItemResponse response = client.batchWriteItem(request -> request.requestItems(Map.of(
                         simple, List.of(put(key(1))), indexed, List.of(put(Values.join(key(9), Map.of("sk", n(1)))))))

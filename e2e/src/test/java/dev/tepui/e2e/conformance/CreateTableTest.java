@@ -76,7 +76,6 @@ class CreateTableTest {
     }
 
     @Test
-    @LocalDiffers("knows no table classes")
     void shouldKeepTheTableClass() {
         TableDescription table = created(request -> {
             simple(request);
@@ -87,7 +86,6 @@ class CreateTableTest {
     }
 
     @Test
-    @LocalDiffers("gives tables no id")
     void shouldGiveTheTableAnId() {
         assertThat(created(CreateTableTest::simple).tableId()).hasSize(36);
     }
@@ -111,7 +109,6 @@ class CreateTableTest {
     }
 
     @Test
-    @LocalDiffers("knows no tags")
     void shouldTagTheTable() {
         TableDescription table = created(request -> {
             simple(request);
@@ -172,7 +169,6 @@ class CreateTableTest {
     }
 
     @Test
-    @LocalDiffers("ignores it")
     void shouldRefuseCapacityOfATableOnDemand() {
         Refusal.of(() -> create(request -> {
                     simple(request);

@@ -48,7 +48,6 @@ import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
 /** An application that talks to DAX gets what it would get through the ordinary SDK, operation by operation. */
 @Conformance
-@LocalDiffers("has no accelerator")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DaxClientTest {
     private static final String LOCAL = "by-score";

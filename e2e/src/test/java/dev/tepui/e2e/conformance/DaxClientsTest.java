@@ -24,7 +24,6 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /** The kinds of DAX clients for Java, and how they get along with the pool. */
 @Conformance
-@LocalDiffers("has no accelerator")
 class DaxClientsTest {
     private static final int MANY = 50;
     private static final int LARGE = 45;

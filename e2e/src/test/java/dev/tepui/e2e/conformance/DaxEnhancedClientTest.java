@@ -6,7 +6,6 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** The mapper of the AWS SDK for Java does on top of a DAX client all that it does on top of the ordinary one. */
 @Conformance
-@LocalDiffers("has no accelerator")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DaxEnhancedClientTest extends EnhancedClientTest {
     DaxEnhancedClientTest(Endpoint endpoint) {

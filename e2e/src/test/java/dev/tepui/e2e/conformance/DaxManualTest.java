@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody who copies the code of {@code docs/dax.md} gets a client that works, when he has put in his URL. */
 @Conformance
-@LocalDiffers("has no accelerator")
 class DaxManualTest {
     private static final String PAGE = "docs/dax.md";
     private static final String URL = "dax://default.shop.svc.cluster.local:8111";

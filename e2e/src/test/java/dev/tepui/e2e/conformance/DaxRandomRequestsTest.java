@@ -15,7 +15,6 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
  * same items.
  */
 @Conformance
-@LocalDiffers("has no accelerator")
 class DaxRandomRequestsTest {
     private static final int REQUESTS = 40 * Integer.getInteger("tepui.repeat", 1);
 

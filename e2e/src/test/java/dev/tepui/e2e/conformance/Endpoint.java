@@ -23,9 +23,6 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
  * deleted in the end.
  */
 final class Endpoint {
-    /** Region in the ARNs of DynamoDB Local. */
-    private static final String LOCAL_REGION = "ddblocal";
-
     private static final int ACCELERATOR_PORT = 8111;
     private static final int ACCELERATOR_TLS_PORT = 9111;
 
@@ -37,7 +34,6 @@ final class Endpoint {
     private final Deque<String> created = new ArrayDeque<>();
     private String simple;
     private String indexed;
-    private Boolean local;
 
     /** {@code certificates} is null when the endpoint has none, or none that we know. */
     Endpoint(URI uri, Path certificates) {
@@ -135,17 +131,6 @@ final class Endpoint {
     /** For a table that a test creates by itself. */
     synchronized void deleteInTheEnd(String table) {
         created.push(table);
-    }
-
-    /** Whether this is AWS's emulator, which differs from the service here and there. */
-    synchronized boolean isDynamoDbLocal() {
-        if (local == null) {
-            String arn = client.describeTable(request -> request.tableName(simpleTable()))
-                    .table()
-                    .tableArn();
-            local = arn.split(":")[3].equals(LOCAL_REGION);
-        }
-        return local;
     }
 
     /** Deletes the tables. */

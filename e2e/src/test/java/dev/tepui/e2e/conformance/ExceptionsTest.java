@@ -37,7 +37,6 @@ class ExceptionsTest {
     }
 
     @Test
-    @LocalDiffers("has UUIDs")
     void shouldIdentifyEveryRequest() {
         AwsResponseMetadata good = client.listTables().responseMetadata();
         DynamoDbException bad = Refusal.of(() -> client.describeTable(request -> request.tableName("no-such-table")))

@@ -62,7 +62,6 @@ class ExecuteStatementTest {
     }
 
     @Test
-    @LocalDiffers("calls the exception DuplicateItem, which the SDK does not know")
     void shouldInsertAnItemOnce() {
         insert(1);
 
@@ -126,7 +125,6 @@ class ExecuteStatementTest {
     }
 
     @Test
-    @LocalDiffers("fails")
     void shouldSortDownwards() {
         for (int i = 1; i <= 3; i++) {
             insert(i);
@@ -161,7 +159,6 @@ class ExecuteStatementTest {
     }
 
     @Test
-    @LocalDiffers("tells no capacity")
     void shouldTellWhatItTook() {
         insert(1);
 

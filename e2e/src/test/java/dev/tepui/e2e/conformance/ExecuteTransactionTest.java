@@ -66,7 +66,6 @@ class ExecuteTransactionTest {
     }
 
     @Test
-    @LocalDiffers("an item that exists has the code ValidationError")
     void shouldWriteAllOrNothing() {
         execute(insert(first), insert(second));
 

@@ -29,7 +29,6 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /** A table goes to files and comes back from them, as the SDK asks for it. */
 @Conformance
-@LocalDiffers("knows neither exports nor imports")
 class ExportImportTest {
     private static final String BUCKET = "exchange";
     private static final Duration SOON = Duration.ofSeconds(60);

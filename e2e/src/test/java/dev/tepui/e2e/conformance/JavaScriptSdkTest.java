@@ -25,19 +25,16 @@ class JavaScriptSdkTest {
     }
 
     @Test
-    @LocalDiffers("knows no vectors")
     void shouldFindDocumentsByTheirVectors() throws IOException {
         run("vectors.test.mjs");
     }
 
     @Test
-    @LocalDiffers("has no accelerator")
     void shouldServeAnApplicationWithDaxOverTls() throws IOException {
         run("dax.test.mjs");
     }
 
     @Test
-    @LocalDiffers("has no Application Auto Scaling")
     void shouldScaleTables() throws IOException {
         run("scaling.test.mjs");
     }

@@ -24,7 +24,6 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** The Kinesis Client Library reads a stream, from its first record to its end, and keeps its leases in our tables. */
 @Conformance
-@LocalDiffers("the region in its ARNs is none that the adapter knows")
 class KinesisClientLibraryTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int KEYS = 40;

@@ -52,7 +52,6 @@ class LocalIndexTest {
     }
 
     @Test
-    @LocalDiffers("has no order among equal index keys")
     void shouldOrderByTheIndexKeyAndThenByTheTables() {
         put(1, Map.of("rank", n(20)));
         put(2, Map.of("rank", n(3)));
@@ -114,7 +113,6 @@ class LocalIndexTest {
     }
 
     @Test
-    @LocalDiffers("has no order among equal index keys")
     void shouldPageByIndexKeyAndTableKey() {
         for (int i = 0; i < 5; i++) {
             put(i, Map.of("rank", n(i / 2)));
@@ -194,7 +192,6 @@ class LocalIndexTest {
     }
 
     @Test
-    @LocalDiffers("tells no sizes")
     void shouldTellTheSizeOfTheItemCollection() {
         PutItemResponse response = client.putItem(request ->
                 request.tableName(table).item(key(1)).returnItemCollectionMetrics(ReturnItemCollectionMetrics.SIZE));

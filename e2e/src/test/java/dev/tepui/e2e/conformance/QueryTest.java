@@ -195,7 +195,6 @@ class QueryTest {
     }
 
     @Test
-    @LocalDiffers("counts what the filter lets through")
     void shouldEndAPageAfterAMegabyteOfWhatTheFilterLeavesOut() {
         putOverAMegabyte();
 

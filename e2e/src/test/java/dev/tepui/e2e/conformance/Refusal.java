@@ -8,9 +8,6 @@ import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 
 /** The answer to a request that must not succeed. */
 record Refusal(DynamoDbException exception) {
-    /** The service's request ids have 52 characters, those of DynamoDB Local are UUIDs. */
-    private static final int UUID_LENGTH = 36;
-
     private static final String ONE_ERROR = "1 validation error detected: ";
 
     /** Makes a call that is refused. */
@@ -32,9 +29,7 @@ record Refusal(DynamoDbException exception) {
 
     /** A ValidationException whose message begins so. */
     void isValidationStartingWith(String message) {
-        if (!isLocals(message)) {
-            assertThat(Seen.message(exception)).startsWith(message);
-        }
+        assertThat(Seen.message(exception)).startsWith(message);
         assertThat(exception.awsErrorDetails().errorCode()).isEqualTo("ValidationException");
     }
 
@@ -44,20 +39,10 @@ record Refusal(DynamoDbException exception) {
     }
 
     private <T extends DynamoDbException> T is(Class<T> type, String code, String message) {
-        if (!isLocals(message)) {
-            assertThat(Seen.message(exception)).isEqualTo(message);
-        }
+        assertThat(Seen.message(exception)).isEqualTo(message);
         assertThat(exception.awsErrorDetails().errorCode()).isEqualTo(code);
         assertThat(exception.statusCode()).isEqualTo(400);
         assertThat(exception).isExactlyInstanceOf(type);
         return type.cast(exception);
-    }
-
-    /** Whether this is an answer of DynamoDB Local with what it says instead of the service's message. */
-    private boolean isLocals(String message) {
-        String bare = message.startsWith(ONE_ERROR) ? message.substring(ONE_ERROR.length()) : message;
-        String told = Seen.message(exception);
-        return exception.requestId().length() == UUID_LENGTH
-                && (told.equals(bare) || LocalTexts.insteadOf(bare).contains(told));
     }
 }

@@ -10,7 +10,6 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /** PutResourcePolicy, GetResourcePolicy and DeleteResourcePolicy. */
 @Conformance
-@LocalDiffers("knows no policies")
 class ResourcePoliciesTest {
     private final DynamoDbClient client;
     private final String arn;

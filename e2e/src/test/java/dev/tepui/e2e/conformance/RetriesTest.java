@@ -68,7 +68,6 @@ class RetriesTest {
 
     /** The service answers the repetition that the condition does not hold. */
     @Test
-    @LocalDiffers("does not recognise repetitions")
     void shouldGetTheAnswerThatWasLost() throws IOException {
         try (BadNetwork network = new BadNetwork(endpoint.uri());
                 DynamoDbClient client = DynamoDbClients.of(network.uri())) {
@@ -83,7 +82,6 @@ class RetriesTest {
     }
 
     @Test
-    @LocalDiffers("does not recognise repetitions")
     void shouldCreateATableWhoseAnswerWasLost() throws IOException {
         String name = endpoint.unique("lost");
         try (BadNetwork network = new BadNetwork(endpoint.uri());

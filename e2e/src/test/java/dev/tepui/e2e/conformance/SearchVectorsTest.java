@@ -33,7 +33,6 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndex;
 
 /** Searches for vectors: scores, conditions, what is returned, what it takes, and the order of errors. */
 @Conformance
-@LocalDiffers("knows no vectors")
 class SearchVectorsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

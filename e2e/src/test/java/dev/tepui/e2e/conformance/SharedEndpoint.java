@@ -13,14 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** One endpoint for all conformance tests of a test run: the one that the environment names, or a storage node. */
-final class SharedEndpoint implements ParameterResolver, ExecutionCondition {
+final class SharedEndpoint implements ParameterResolver {
     private static final String VARIABLE = "TEPUI_CONFORMANCE_ENDPOINT";
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedEndpoint.class);
 
@@ -45,19 +43,6 @@ final class SharedEndpoint implements ParameterResolver, ExecutionCondition {
 
     @Override
     public Endpoint resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return endpoint(context);
-    }
-
-    @Override
-    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        return context.getElement()
-                .map(tested -> tested.getAnnotation(LocalDiffers.class))
-                .filter(differs -> endpoint(context).isDynamoDbLocal())
-                .map(differs -> ConditionEvaluationResult.disabled("DynamoDB Local: " + differs.value()))
-                .orElse(ConditionEvaluationResult.enabled("the service's behaviour"));
-    }
-
-    private static Endpoint endpoint(ExtensionContext context) {
         return context.getRoot()
                 .getStore(NAMESPACE)
                 .getOrComputeIfAbsent(Running.class, unused -> start(), Running.class)

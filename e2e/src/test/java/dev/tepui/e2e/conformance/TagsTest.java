@@ -14,7 +14,6 @@ import software.amazon.awssdk.services.dynamodb.model.Tag;
 
 /** TagResource, UntagResource and ListTagsOfResource. */
 @Conformance
-@LocalDiffers("knows no tags")
 class TagsTest {
     private final DynamoDbClient client;
     private final String arn;

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tables whose capacity is scaled, by Terraform; {@link Terraform} says how to install that. */
 @Conformance
-@LocalDiffers("has no Application Auto Scaling")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class TerraformTest {
     @TempDir

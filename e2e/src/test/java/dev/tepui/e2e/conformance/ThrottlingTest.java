@@ -16,7 +16,6 @@ import software.amazon.awssdk.services.dynamodb.model.ThrottlingReason;
 
 /** Whether the SDK shows why a request was throttled. Tables have saved 300 units when they are new. */
 @Conformance
-@LocalDiffers("throttles nothing")
 class ThrottlingTest {
     /** Takes 350 write units. */
     private static final Map<String, AttributeValue> LARGE = Map.of("pk", s("large"), "text", s(349 * 1024));

@@ -67,7 +67,6 @@ class TimeToLiveTest {
     }
 
     @Test
-    @LocalDiffers("looks for expired items only now and then")
     void shouldDeleteItemsWhoseTimeHasComeAndNoOthers() {
         String table = table();
         long now = Instant.now().getEpochSecond();
@@ -104,7 +103,6 @@ class TimeToLiveTest {
     }
 
     @Test
-    @LocalDiffers("looks for expired items only now and then")
     void shouldRemoveExpiredItemsFromIndexesAndTellStreamsWhoDidIt() {
         String table = endpoint.createTable("expiring", request -> {
             Schema.keys(request, ScalarAttributeType.S, ScalarAttributeType.N);

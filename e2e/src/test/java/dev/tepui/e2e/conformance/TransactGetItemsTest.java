@@ -74,7 +74,6 @@ class TransactGetItemsTest {
     }
 
     @Test
-    @LocalDiffers("no ReadCapacityUnits")
     void shouldCountEveryItemTwice() {
         put(table, Map.of("pk", s(first), "v", s(5_000)));
 
@@ -117,7 +116,6 @@ class TransactGetItemsTest {
     }
 
     @Test
-    @LocalDiffers("no reasons")
     void shouldTellWrongKeysAsReasons() {
         TransactionCanceledException refused = Refusal.of(() -> read(get(first), get(table, Map.of("pk", n(1)))))
                 .is(
@@ -130,7 +128,6 @@ class TransactGetItemsTest {
     }
 
     @Test
-    @LocalDiffers("the size follows the text")
     void shouldRefuseAnswersOfMoreThanFourMegabytes() {
         TransactGetItem[] large = IntStream.range(0, 11)
                 .mapToObj(i -> {

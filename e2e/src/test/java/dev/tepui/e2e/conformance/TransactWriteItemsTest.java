@@ -121,7 +121,6 @@ class TransactWriteItemsTest {
     }
 
     @Test
-    @LocalDiffers("a full stop after the reason of a ConditionCheck")
     void shouldTellAReasonForEveryActionAndChangeNothing() {
         write(put(first, n(1)));
 
@@ -141,7 +140,6 @@ class TransactWriteItemsTest {
     }
 
     @Test
-    @LocalDiffers("a ValidationException")
     void shouldTellWhatDoesNotFitAsAReason() {
         write(put(first, s("text")));
 
@@ -168,7 +166,6 @@ class TransactWriteItemsTest {
     }
 
     @Test
-    @LocalDiffers("the error has no text")
     void shouldRefuseATokenThatComesWithOtherParameters() {
         String token = UUID.randomUUID().toString();
         client.transactWriteItems(request -> request.clientRequestToken(token).transactItems(add(first, 1)));
@@ -184,7 +181,6 @@ class TransactWriteItemsTest {
     }
 
     @Test
-    @LocalDiffers("no WriteCapacityUnits, and equal actions are counted once")
     void shouldCountEveryActionTwice() {
         List<ConsumedCapacity> capacity = client.transactWriteItems(
                         request -> request.transactItems(put(first, n(1)), put(second, n(2)), delete(first + "missing"))

@@ -140,7 +140,6 @@ class UpdateItemTest {
     }
 
     @Test
-    @LocalDiffers("returns the whole of a document of which a part was updated")
     void shouldReturnOnlyTheUpdatedParts() {
         put(Map.of("a", n(1), "b", n(2), "m", m(Map.of("x", n(1), "y", n(2)))));
 

@@ -59,7 +59,6 @@ class UpdateTableTest {
     }
 
     @Test
-    @LocalDiffers("always says 0")
     void shouldCountDecreases() {
         assertThat(update(request -> request.provisionedThroughput(
                                 units -> units.readCapacityUnits(2L).writeCapacityUnits(5L)))
@@ -95,7 +94,6 @@ class UpdateTableTest {
     }
 
     @Test
-    @LocalDiffers("knows no table classes")
     void shouldChangeTheTableClass() {
         assertThat(update(request -> request.tableClass(TableClass.STANDARD_INFREQUENT_ACCESS))
                         .tableClassSummary()

@@ -39,7 +39,6 @@ import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
 /** Indexes of vectors: made with a table and later, filled while it is written to, followed by writes, and deleted. */
 @Conformance
-@LocalDiffers("knows no vectors")
 class VectorIndexTest {
     /** The service takes a quarter of an hour to fill an index; this is for pools. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
