@@ -23,7 +23,7 @@ test: ## Build everything and run all tests and checks
 images: ## Build the container images: tarballs and bills of materials in images/target/images
 	@$(MVN) -q -Dimages -DskipTests -pl images -am package
 
-bench: ## Compare with DynamoDB Local (half an hour); SIZE=aims (18 minutes), flat, transactions, deliveries, freshness, backups, security, global, dax, vectors, graph or control-plane
+bench: ## Run the benchmarks (under half an hour); SIZE=aims (under 18 minutes), flat, transactions, deliveries, freshness, backups, security, global, dax, vectors, graph or control-plane
 	@build/bench $(SIZE)
 
 crds: ## Generate the custom resource definitions in crds/ and the chart from the Java model

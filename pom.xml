@@ -167,6 +167,13 @@
                 <requireMavenVersion>
                   <version>[3.8.7,)</version>
                 </requireMavenVersion>
+                <bannedDependencies>
+                  <excludes>
+                    <exclude>software.amazon.dynamodb:DynamoDBLocal</exclude>
+                    <exclude>com.amazonaws:DynamoDBLocal</exclude>
+                  </excludes>
+                  <message>DynamoDB Local is not under an open-source licence. Test against dynalite or a reference implementation instead; see CONTRIBUTING.md.</message>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

@@ -26,10 +26,6 @@ final class Aims {
     }
 
     private void compareThreeMembers() {
-        atLeast(10, Targets.THREE_MEMBERS, Workload.PUT, Targets.LOCAL_DISK);
-        atLeast(10, Targets.THREE_MEMBERS, Workload.UPDATE, Targets.LOCAL_DISK);
-        atLeast(2, Targets.THREE_MEMBERS, Workload.BATCH_WRITE, Targets.LOCAL_MEMORY);
-        atLeast(5, Targets.THREE_MEMBERS, Workload.TRANSACT, Targets.LOCAL_DISK);
         both(
                 results.saturated(Targets.THREE_MEMBERS, Workload.PUT),
                 results.saturated(Targets.ONE_MEMBER, Workload.PUT),
@@ -50,11 +46,14 @@ final class Aims {
     }
 
     private void compareOneMember() {
-        atLeast(0.9, Targets.ONE_MEMBER, Workload.GET_EVENTUAL, Targets.ECHO);
-        atLeast(4, Targets.ONE_MEMBER, Workload.GET_EVENTUAL, Targets.LOCAL_MEMORY);
-        atLeast(5, Targets.ONE_MEMBER, Workload.QUERY, Targets.LOCAL_MEMORY);
-        atLeast(10, Targets.ONE_MEMBER, Workload.PUT, Targets.LOCAL_DISK);
-        atLeast(8, Targets.ONE_MEMBER, Workload.UPDATE, Targets.LOCAL_DISK);
+        both(
+                results.saturated(Targets.ONE_MEMBER, Workload.GET_EVENTUAL),
+                results.saturated(Targets.ECHO, Workload.ECHO),
+                (one, echo) -> atLeast(
+                        0.9,
+                        Targets.ONE_MEMBER + ", " + Workload.GET_EVENTUAL + " ÷ " + Targets.ECHO,
+                        one.perSecond() / echo.perSecond(),
+                        line(" (%,.0f ÷ %,.0f/s)", one.perSecond(), echo.perSecond())));
     }
 
     private void lookAtDelays() {
@@ -80,19 +79,8 @@ final class Aims {
         results.idle(Targets.THREE_MEMBERS).ifPresent(idle -> atMost(aim, what, value.applyAsDouble(idle), ""));
     }
 
-    /** Requests a second, as a multiple of those of another target. */
-    private void atLeast(double aim, String target, String workload, String other) {
-        both(
-                results.saturated(target, workload),
-                results.saturated(other, other.equals(Targets.ECHO) ? Workload.ECHO : workload),
-                (ours, theirs) -> {
-                    double ratio = ours.perSecond() / theirs.perSecond();
-                    add(
-                            target + ", " + workload + " ÷ " + other,
-                            line("%.2f (%,.0f ÷ %,.0f/s)", ratio, ours.perSecond(), theirs.perSecond()),
-                            line("≥ %s", number(aim)),
-                            ratio >= aim);
-                });
+    private void atLeast(double aim, String what, double value, String details) {
+        add(what, line("%.2f", value) + details, line("≥ %s", number(aim)), value >= aim);
     }
 
     private void atMost(double aim, String what, double value, String details) {

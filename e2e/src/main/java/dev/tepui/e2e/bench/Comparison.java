@@ -13,16 +13,12 @@ final class Comparison {
     /** Share of the fastest closed loop at which latencies are measured. */
     private static final double STEADY = 0.7;
 
-    /** What aims are about. */
+    /** The workloads that {@code SIZE=aims} measures on each pool. */
     private static final Map<String, Set<String>> OF_AIMS = Map.of(
             Targets.ONE_MEMBER,
             Set.of(Workload.GET_EVENTUAL, Workload.PUT),
             Targets.THREE_MEMBERS,
-            Set.of(Workload.UPDATE, Workload.BATCH_WRITE, Workload.TRANSACT, Workload.PUT),
-            Targets.LOCAL_MEMORY,
-            Set.of(Workload.BATCH_WRITE),
-            Targets.LOCAL_DISK,
-            Set.of(Workload.UPDATE, Workload.TRANSACT, Workload.PUT));
+            Set.of(Workload.UPDATE, Workload.BATCH_WRITE, Workload.TRANSACT, Workload.PUT));
 
     private final Targets targets;
     private final Size size;
@@ -60,8 +56,6 @@ final class Comparison {
         database(targets.tepui(1));
         database(targets.tepui(3));
         results.add(targets.raftFloor(size));
-        database(targets.dynamoDbLocal(false));
-        database(targets.dynamoDbLocal(true));
         return report.markdown(results);
     }
 

@@ -41,7 +41,7 @@ record Partitions(List<String> keys, int groups) {
     /** Which groups a transaction on so many neighbours takes part in must be certain. */
     private static final int GROUPS_MIN = 3;
 
-    /** For a server without groups: each partition is one. */
+    /** Partitions whose groups are not known yet: each counts as a group of its own. */
     static Partitions unrelated() {
         List<String> keys = tried();
         return new Partitions(keys, keys.size());

@@ -98,7 +98,7 @@ record Size(
     /** The same, only to see that it runs. */
     static final Size FLAT_SMOKE = new Size(Subject.ITEMS, NEXT_TO_NOTHING, BLINK, List.of(1_000L, 10_000L));
 
-    /** Transactions beside single writes, on one and three members of Tepui and on DynamoDB Local. */
+    /** Transactions beside single writes, on one and three members of Tepui. */
     static final Size TRANSACTIONS =
             new Size(Subject.TRANSACTIONS, UNTIL_SETTLED, Duration.ofSeconds(10), List.of(100_000L));
 

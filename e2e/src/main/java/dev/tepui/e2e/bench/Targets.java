@@ -28,13 +28,10 @@ final class Targets implements AutoCloseable {
     static final String ECHO_FRAMES = "echo of frames";
     static final String ONE_MEMBER = "Tepui, one member";
     static final String THREE_MEMBERS = "Tepui, three members";
-    static final String LOCAL_MEMORY = "DynamoDB Local, memory";
-    static final String LOCAL_DISK = "DynamoDB Local, disk";
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final Duration START_WITHIN = Duration.ofSeconds(60);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(20);
-    private static final String LOCAL_MAIN = "software.amazon.dynamodb.services.local.main.ServerRunner";
 
     private final ProjectFiles project;
     private final Path work;
@@ -152,35 +149,9 @@ final class Targets implements AutoCloseable {
         return new Target(name, pool.addresses(), pool.processes(), pool.startUp(), pool::close);
     }
 
-    /** AWS's emulator with its data in memory or on disk. */
-    Target dynamoDbLocal(boolean onDisk) throws IOException {
-        Path data = Files.createDirectories(work.resolve("dynamodb-local"));
-        return onDisk
-                ? target(LOCAL_DISK, () -> local(LOCAL_DISK, List.of("-dbPath", data.toString())))
-                : target(LOCAL_MEMORY, () -> local(LOCAL_MEMORY, List.of("-inMemory")));
-    }
-
     /** What replication by itself can do here: see {@link RaftFloor}. */
     RaftFloor raftFloor(Size size) throws IOException {
         return RaftFloor.measure(project, work, size, jvmOptions());
-    }
-
-    private Target local(String name, List<String> storage) {
-        int port = freePort();
-        Path libraries = project.root().resolve("e2e/target/dynamodb-local");
-        List<String> arguments = new ArrayList<>(List.of(
-                "-Xmx1g",
-                "--enable-native-access=ALL-UNNAMED",
-                "-Djava.library.path=" + libraries,
-                "-cp",
-                libraries + "/*",
-                LOCAL_MAIN,
-                "-sharedDb",
-                "-disableTelemetry",
-                "-port",
-                Integer.toString(port)));
-        arguments.addAll(storage);
-        return server(name, arguments, port);
     }
 
     private Target server(String name, List<String> options, int port) {

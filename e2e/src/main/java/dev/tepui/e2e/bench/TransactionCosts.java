@@ -30,7 +30,6 @@ final class TransactionCosts {
     String run() throws IOException {
         pool(targets.tepui(1));
         pool(targets.tepui(3));
-        local(targets.dynamoDbLocal(false));
         return markdown();
     }
 
@@ -39,13 +38,6 @@ final class TransactionCosts {
             TransactionWorkloads unplaced = created(pool);
             Workload put = unplaced.put();
             measure(pool, Partitions.ofPool(pool, put::request));
-        }
-    }
-
-    private void local(Target local) throws IOException {
-        try (local) {
-            created(local);
-            measure(local, Partitions.unrelated());
         }
     }
 

@@ -37,6 +37,7 @@ record Workload(
     private static final int TRANSACTION_PUTS = 3;
     private static final int SCANNED = 25;
 
+    /** A placeholder signature, so that a request has the headers that an SDK sends. */
     private static final String UNSIGNED = "X-Amz-Date: 20260101T000000Z\r\n"
             + "Authorization: AWS4-HMAC-SHA256 Credential=bench/20260101/us-east-1/dynamodb/aws4_request,"
             + " SignedHeaders=host, Signature=0\r\n";
@@ -175,7 +176,6 @@ record Workload(
         return answer.split("\"payload\":", -1).length - 1 == itemsRead;
     }
 
-    /** DynamoDB Local wants to see a credential. */
     @Override
     public byte[] request(long n) {
         byte[] json = body.apply(n).getBytes(StandardCharsets.UTF_8);

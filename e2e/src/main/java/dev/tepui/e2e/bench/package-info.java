@@ -1,2 +1,2 @@
-/** Whole-system benchmarks: Tepui beside DynamoDB Local and a bare echo, in one run, printed as ratios. */
+/** Whole-system benchmarks: Tepui beside a bare echo server and raw JRaft, in one run, printed as ratios. */
 package dev.tepui.e2e.bench;

@@ -22,17 +22,17 @@ class AimsTest {
     void shouldSayWhatIsMetAndWhatIsNot() {
         results.addClosed(measured(Targets.THREE_MEMBERS, Workload.PUT, 5_000, 1, 400));
         results.addClosed(measured(Targets.ONE_MEMBER, Workload.PUT, 10_000, 1, 100));
-        results.addClosed(measured(Targets.LOCAL_DISK, Workload.PUT, 500, 1, 900));
+        results.addClosed(measured(Targets.ONE_MEMBER, Workload.GET_EVENTUAL, 45_000, 1, 20));
+        results.addClosed(measured(Targets.ECHO, Workload.ECHO, 50_000, 1, 15));
         results.addPaced(measured(Targets.ONE_MEMBER, Workload.PUT, 7_000, 9, 100));
         results.add(new RaftFloor(20_000, 90, 4));
 
         assertThat(Aims.markdown(results).lines().skip(2))
                 .containsExactly(
-                        "| Tepui, three members, PutItem ÷ DynamoDB Local, disk | 10.00 (5,000 ÷ 500/s) | ≥ 10 | met |",
                         "| CPU of PutItem, three members ÷ one member | 4 (400 ÷ 100 µs) | ≤ 3 | **not met** |",
                         "| Tepui, three members, PutItem ÷ raw JRaft, three members"
                                 + " | 0.25 (5,000 ÷ 20,000/s; 400 and 90 µs of CPU) |  |  |",
-                        "| Tepui, one member, PutItem ÷ DynamoDB Local, disk | 20.00 (10,000 ÷ 500/s) | ≥ 10 | met |",
+                        "| Tepui, one member, GetItem eventual ÷ echo | 0.90 (45,000 ÷ 50,000/s) | ≥ 0.90 | met |",
                         "| Tepui, one member, p99 of PutItem in ms at 70 % of saturation, 1 s | 9.01 (longest 9)"
                                 + " | ≤ 10 | met |");
     }

@@ -41,10 +41,9 @@ class BenchmarkSmokeTest {
         System.out.println(report);
         assertThat(report)
                 .contains(
-                        "| Tepui, three members, PutItem ÷ DynamoDB Local, disk |",
-                        "| Tepui, three members, UpdateItem ÷ DynamoDB Local, disk |",
-                        "| Tepui, three members, BatchWriteItem of 25 ÷ DynamoDB Local, memory |",
-                        "| Tepui, three members, TransactWriteItems of 3 ÷ DynamoDB Local, disk |",
+                        "| Tepui, three members | UpdateItem | 4 |",
+                        "| Tepui, three members | BatchWriteItem of 25 | 4 |",
+                        "| Tepui, three members | TransactWriteItems of 3 | 4 |",
                         "| CPU of PutItem, three members ÷ one member |",
                         "| Tepui, three members, PutItem ÷ raw JRaft, three members |",
                         "| Tepui, one member, GetItem eventual ÷ echo |",
@@ -56,10 +55,10 @@ class BenchmarkSmokeTest {
     void shouldMeasureEveryWorkloadOnEveryTarget() throws IOException {
         assertThat(repeated(Size.SMOKE))
                 .contains(
-                        "| Tepui, one member, Query ÷ DynamoDB Local, memory |",
+                        "| Tepui, one member | Query | 4 |",
                         "| Tepui, three members | BatchGetItem | 4 |",
-                        "| DynamoDB Local, memory | Scan | 4 |",
-                        "| DynamoDB Local, disk | GetItem strong | 4 |");
+                        "| Tepui, one member | Scan | 4 |",
+                        "| Tepui, three members | GetItem strong | 4 |");
     }
 
     @Test
@@ -122,7 +121,7 @@ class BenchmarkSmokeTest {
                         "| Tepui, one member | PutItem | 1 |",
                         "| Tepui, three members | 3 puts, one group | 16 |",
                         "| Tepui, three members | p99 of 3 puts, three groups, one client ÷ PutItem, one client |",
-                        "| DynamoDB Local, memory | 3 puts, three groups, one item in all | 16 |");
+                        "| Tepui, three members | 3 puts, three groups, one item in all | 16 |");
     }
 
     @Test
