@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The requests that other tests send: what the fuzzer begins with. It grows as they do. */
 final class Corpus {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/api");
-    private static final Path DIFFERENTIAL = Path.of("src/test/resources/differential");
+    private static final Path REGRESSION = Path.of("src/test/resources/golden/regression");
     private static final Pattern REPEAT = Pattern.compile("\\$\\{(.)\\*(\\d+)}");
 
     private static final Pattern NAME = Pattern.compile("\"TableName\":\"([^\"]*)\"");
@@ -47,21 +47,22 @@ final class Corpus {
 
     private Corpus() {}
 
-    /** Each golden file is a conversation; the differential test's files build upon each other. */
+    /** Each golden file is a conversation; the regression files together are one. */
     static List<Conversation> read() {
         List<Conversation> conversations = new ArrayList<>();
         for (Path file : files(GOLDEN)) {
-            conversations.add(Conversation.of(lines(file)
-                    .filter(line -> line.startsWith("> "))
-                    .map(line -> entry(line.substring(2)))
-                    .toList()));
+            conversations.add(conversation(List.of(file)));
         }
-        conversations.add(Conversation.of(files(DIFFERENTIAL).stream()
-                .flatMap(Corpus::lines)
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(Corpus::entry)
-                .toList()));
+        conversations.add(conversation(files(REGRESSION)));
         return conversations;
+    }
+
+    private static Conversation conversation(List<Path> files) {
+        return Conversation.of(files.stream()
+                .flatMap(Corpus::lines)
+                .filter(line -> line.startsWith("> "))
+                .map(line -> entry(line.substring(2)))
+                .toList());
     }
 
     private static Entry entry(String line) {
