@@ -61,8 +61,8 @@ class RegressionTest {
                 String expected = i + 1 < recorded.size() ? recorded.get(i + 1) : "";
                 rewritten.add(actual);
                 if (!actual.equals(expected)) {
-                    changes.add("%n%s:%d %s%n  expected %s%n  actual   %s"
-                            .formatted(name, i + 1, line, expected, actual));
+                    changes.add(
+                            "%n%s:%d %s%n  expected %s%n  actual   %s".formatted(name, i + 1, line, expected, actual));
                 }
             }
         }
