@@ -4,6 +4,7 @@ import dev.tepui.storage.archive.file.ItemCount;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -61,11 +62,16 @@ final class BackupFinishing implements Chore {
         List<ArchiveProgress> groups = progress(backup, layout.count());
         Command.FinishBackup finish = finishing(backup.id(), groups);
         if (finish != null) {
+            int poolVersion = parts.catalogue().current().get().poolVersion();
+            List<Position> ends = backup.archive()
+                    .endingAt(finish.ends())
+                    .storableIn(poolVersion)
+                    .ends();
+            long items = items(backup, groups, finish.atMillis());
             finish(
                     layout,
                     backup,
-                    new Command.FinishBackup(
-                            finish.id(), finish.atMillis(), items(backup, groups, finish.atMillis()), finish.bytes()));
+                    new Command.FinishBackup(finish.id(), finish.atMillis(), items, finish.bytes(), ends));
         }
     }
 
@@ -102,7 +108,8 @@ final class BackupFinishing implements Chore {
                         id,
                         moment,
                         groupsOrNull.stream().mapToLong(ArchiveProgress::items).sum(),
-                        groupsOrNull.stream().mapToLong(ArchiveProgress::bytes).sum())
+                        groupsOrNull.stream().mapToLong(ArchiveProgress::bytes).sum(),
+                        groupsOrNull.stream().map(ArchiveProgress::copied).toList())
                 : null;
     }
 
@@ -122,7 +129,7 @@ final class BackupFinishing implements Chore {
 
     /** First the store has its description: whoever finds nothing but the store finds every backup that was ready. */
     private void finish(GroupLayout layout, Backup backup, Command.FinishBackup finish) {
-        parts.place().files().put(backup.available(finish.atMillis(), finish.items(), finish.bytes()));
+        parts.place().files().put(backup.available(finish.atMillis(), finish.items(), finish.bytes(), finish.ends()));
         Command ofAll = Command.ofAll(layout, finish);
         if (parts.threads().await(parts.groups().write(Replica.CATALOGUE, ofAll)) instanceof Reply.BackupIs) {
             LOG.info("backup complete table={} id={}", backup.table().name(), backup.id());

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.command.ArchivingCodec;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
@@ -45,6 +46,17 @@ record ArchiveRecords(int group) {
         }
         all.add(noted);
         save(step, progress.table(), all);
+    }
+
+    /** Replaces the gaps of an archive; does nothing if the group has no progress for it. */
+    void noteGaps(Step step, Command.NoteGaps found) {
+        List<ArchiveProgress> before = of(step.before(), found.table());
+        List<ArchiveProgress> after = before.stream()
+                .map(known -> known.archive().equals(found.archive()) ? known.with(found.gaps()) : known)
+                .toList();
+        if (!after.equals(before)) {
+            save(step, found.table(), after);
+        }
     }
 
     private void save(Step step, int table, List<ArchiveProgress> archives) {

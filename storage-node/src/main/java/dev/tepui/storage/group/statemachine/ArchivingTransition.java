@@ -27,6 +27,10 @@ record ArchivingTransition(
                 yield new Reply.Done();
             }
             case Command.NoteArchived(var progress) -> note(progress, step);
+            case Command.NoteGaps found -> {
+                archives.noteGaps(step, found);
+                yield new Reply.Done();
+            }
             case Command.LoadItems load -> load(load, step);
         };
     }

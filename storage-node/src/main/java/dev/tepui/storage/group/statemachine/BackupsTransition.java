@@ -22,6 +22,7 @@ record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
             case Command.FinishPart finish -> jobs.finishPart(finish, step);
             case Command.FinishJob finish -> jobs.finish(finish, step);
             case Command.HoldUpJob hold -> jobs.holdUp(hold, step);
+            case Command.NoteCrash crash -> jobs.noteCrash(crash, step);
             case Command.ForgetJobs forget -> jobs.forget(forget, step);
         };
     }
@@ -77,7 +78,7 @@ record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
         if (backup.status() == Backup.Status.AVAILABLE) {
             return new Reply.BackupIs(backup);
         }
-        Backup available = backup.available(finish.atMillis(), finish.items(), finish.bytes());
+        Backup available = backup.available(finish.atMillis(), finish.items(), finish.bytes(), finish.ends());
         endArchive(backup, step);
         records.save(step.writes(), available);
         count(step);

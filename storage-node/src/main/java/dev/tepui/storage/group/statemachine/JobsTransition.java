@@ -91,6 +91,10 @@ record JobsTransition(CatalogueRecords records, CatalogueTransition tables) {
         return change(hold.job(), job -> job.heldUp(hold.failure()), step);
     }
 
+    Reply noteCrash(Command.NoteCrash crash, Step step) {
+        return change(crash.job(), job -> job.crashed(crash.attempt()), step);
+    }
+
     private Reply change(String id, UnaryOperator<Job> change, Step step) {
         Job job = records.job(step.before(), id);
         if (job == null) {

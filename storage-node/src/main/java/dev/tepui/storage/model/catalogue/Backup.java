@@ -1,6 +1,8 @@
 package dev.tepui.storage.model.catalogue;
 
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.Table;
+import java.util.List;
 
 /**
  * A backup: the items that a table had at one moment, and how it was set up then. It outlives the table.
@@ -51,14 +53,14 @@ public record Backup(
     }
 
     /** The same backup when all its items are there. */
-    public Backup available(long moment, long itemCount, long sizeBytes) {
+    public Backup available(long moment, long itemCount, long sizeBytes, List<Position> ends) {
         return new Backup(
                 id,
                 name,
                 type,
                 Status.AVAILABLE,
                 table,
-                archive,
+                archive.endingAt(ends),
                 createdAtMillis,
                 moment,
                 expiresAtMillis,

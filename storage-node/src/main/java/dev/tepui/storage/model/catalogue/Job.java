@@ -1,8 +1,10 @@
 package dev.tepui.storage.model.catalogue;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Something long that the pool does for somebody, in parts. The leader of group <i>n</i> does the parts <i>n</i>,
@@ -15,6 +17,7 @@ import java.util.TreeSet;
  * @param endedAtMillis 0 while it is RUNNING
  * @param counts of the parts that are done
  * @param failure why it has FAILED; while it is RUNNING, what holds it up; otherwise null
+ * @param crashes the attempts at parts during which a member's process died
  */
 public record Job(
         String id,
@@ -25,7 +28,29 @@ public record Job(
         long beganAtMillis,
         long endedAtMillis,
         Counts counts,
-        Failure failure) {
+        Failure failure,
+        List<Attempt> crashes) {
+    /** A job during which no member has crashed. */
+    public Job(
+            String id,
+            Work work,
+            int parts,
+            SortedSet<Integer> done,
+            Status status,
+            long beganAtMillis,
+            long endedAtMillis,
+            Counts counts,
+            Failure failure) {
+        this(id, work, parts, done, status, beganAtMillis, endedAtMillis, counts, failure, List.of());
+    }
+
+    /**
+     * One run of a part on one member.
+     *
+     * @param id distinguishes it from all other runs
+     */
+    public record Attempt(int part, String id) {}
+
     /** How far it is. On disk by number: only append. */
     public enum Status {
         /** Parts are left to do. */
@@ -78,7 +103,7 @@ public record Job(
             case Import files -> new Import(table, files.request());
             case Export export -> export;
         };
-        return new Job(id, filling, parts, done, status, beganAtMillis, endedAtMillis, counts, failure);
+        return new Job(id, filling, parts, done, status, beganAtMillis, endedAtMillis, counts, failure, crashes);
     }
 
     /** The same job when another part is done; a part that was done before changes nothing. */
@@ -97,14 +122,24 @@ public record Job(
                 beganAtMillis,
                 endedAtMillis,
                 counts.plus(moved),
-                failure);
+                failure,
+                crashes);
     }
 
     /** The same job when something holds it up, or nothing does; one that has ended stays as it is. */
     public Job heldUp(Failure failureOrNull) {
         return status == Status.RUNNING
-                ? new Job(id, work, parts, done, status, beganAtMillis, endedAtMillis, counts, failureOrNull)
+                ? new Job(id, work, parts, done, status, beganAtMillis, endedAtMillis, counts, failureOrNull, crashes)
                 : this;
+    }
+
+    /** The same job after a crash; a crash that is recorded already, or that follows the end, changes nothing. */
+    public Job crashed(Attempt attempt) {
+        if (status != Status.RUNNING || crashes.contains(attempt)) {
+            return this;
+        }
+        List<Attempt> all = Stream.concat(crashes.stream(), Stream.of(attempt)).toList();
+        return new Job(id, work, parts, done, status, beganAtMillis, endedAtMillis, counts, failure, all);
     }
 
     /** The same job when it has ended; one that has ended before stays as it is. */
@@ -119,7 +154,8 @@ public record Job(
                         beganAtMillis,
                         nowMillis,
                         counts,
-                        failureOrNull)
+                        failureOrNull,
+                        crashes)
                 : this;
     }
 

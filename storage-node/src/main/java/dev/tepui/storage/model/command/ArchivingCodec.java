@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.command;
 
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
@@ -13,6 +14,10 @@ public final class ArchivingCodec {
     private static final int MARK_TIME = 50;
     private static final int NOTE_ARCHIVED = 51;
     private static final int LOAD_ITEMS = 52;
+    private static final int NOTE_GAPS = 54;
+
+    /** In place of a table's number: the gaps come first, and then the progress as usual. */
+    private static final int WITH_GAPS = -1;
 
     private ArchivingCodec() {}
 
@@ -20,6 +25,8 @@ public final class ArchivingCodec {
         switch (command) {
             case Command.MarkTime(var atMillis) -> out.putByte(MARK_TIME).putVarint(atMillis);
             case Command.NoteArchived(var progress) -> putAll(out.putByte(NOTE_ARCHIVED), progress);
+            case Command.NoteGaps(var table, var archive, var gaps) ->
+                putGaps(out.putByte(NOTE_GAPS).putInt(table).putString(archive), gaps);
             case Command.LoadItems(var table, var items, var indexes) -> {
                 out.putByte(LOAD_ITEMS).putInt(table).putVarint(items.size());
                 for (Command.LoadedItem item : items) {
@@ -36,6 +43,7 @@ public final class ArchivingCodec {
         return switch (kind) {
             case MARK_TIME -> new Command.MarkTime(in.getVarint());
             case NOTE_ARCHIVED -> new Command.NoteArchived(getAll(in));
+            case NOTE_GAPS -> new Command.NoteGaps(in.getInt(), in.getString(), getGaps(in));
             case LOAD_ITEMS ->
                 new Command.LoadItems(
                         in.getInt(),
@@ -55,8 +63,20 @@ public final class ArchivingCodec {
         return in.getList(ArchivingCodec::getProgress);
     }
 
+    private static void putGaps(BinaryWriter out, List<ArchiveGap> gaps) {
+        out.putVarint(gaps.size());
+        gaps.forEach(gap -> out.putLong(gap.fromMillis()).putLong(gap.untilMillis()));
+    }
+
+    private static List<ArchiveGap> getGaps(BinaryReader in) {
+        return in.getList(gap -> new ArchiveGap(gap.getLong(), gap.getLong()));
+    }
+
     /** Appends how far an archive is, as groups keep it. */
     public static BinaryWriter put(BinaryWriter out, ArchiveProgress progress) {
+        if (!progress.gaps().isEmpty()) {
+            putGaps(out.putInt(WITH_GAPS), progress.gaps());
+        }
         ChangeCodec.putPosition(out.putInt(progress.table()).putString(progress.archive()), progress.copied());
         return out.putVarint(progress.firstMillis())
                 .putVarint(progress.lastMillis())
@@ -66,14 +86,17 @@ public final class ArchivingCodec {
 
     /** Reads what {@link #put(BinaryWriter, ArchiveProgress)} wrote. */
     public static ArchiveProgress getProgress(BinaryReader in) {
+        int first = in.getInt();
+        List<ArchiveGap> gaps = first == WITH_GAPS ? getGaps(in) : List.of();
         return new ArchiveProgress(
-                in.getInt(),
+                first == WITH_GAPS ? in.getInt() : first,
                 in.getString(),
                 ChangeCodec.getPosition(in),
                 in.getVarint(),
                 in.getVarint(),
                 in.getVarint(),
-                in.getVarint());
+                in.getVarint(),
+                gaps);
     }
 
     static void put(BinaryWriter out, ReadReply.TimeIs time) {

@@ -3,9 +3,12 @@ package dev.tepui.storage.model.command;
 import dev.tepui.storage.model.encoding.BackupCodec;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
+import java.util.List;
 
 /** Commands about backups and jobs, as part of what {@link CommandCodec} describes. */
 final class BackupsCodec {
+    private static final int FINISH_BACKUP_WITH_ENDS = 55;
+    private static final int NOTE_CRASH = 56;
     private static final int BEGIN_BACKUP = 60;
     private static final int FINISH_BACKUP = 61;
     private static final int KEEP_BACKUPS = 62;
@@ -30,12 +33,18 @@ final class BackupsCodec {
                                 archive)
                         .putOptionalString(resource)
                         .putLong(nowMillis);
-            case Command.FinishBackup(var id, var atMillis, var items, var bytes) ->
-                out.putByte(FINISH_BACKUP)
+            case Command.FinishBackup(var id, var atMillis, var items, var bytes, var ends) -> {
+                out.putByte(ends.isEmpty() ? FINISH_BACKUP : FINISH_BACKUP_WITH_ENDS)
                         .putString(id)
                         .putVarint(atMillis)
                         .putVarint(items)
                         .putVarint(bytes);
+                if (!ends.isEmpty()) {
+                    BackupCodec.putEnds(out, ends);
+                }
+            }
+            case Command.NoteCrash(var job, var attempt) ->
+                BackupCodec.put(out.putByte(NOTE_CRASH).putString(job), attempt);
             case Command.KeepBackups(var backups) -> {
                 out.putByte(KEEP_BACKUPS).putVarint(backups.size());
                 backups.forEach(backup -> BackupCodec.put(out, backup));
@@ -75,8 +84,14 @@ final class BackupsCodec {
                         BackupCodec.getArchive(in),
                         in.getOptionalString(),
                         in.getLong());
-            case FINISH_BACKUP ->
-                new Command.FinishBackup(in.getString(), in.getVarint(), in.getVarint(), in.getVarint());
+            case FINISH_BACKUP, FINISH_BACKUP_WITH_ENDS ->
+                new Command.FinishBackup(
+                        in.getString(),
+                        in.getVarint(),
+                        in.getVarint(),
+                        in.getVarint(),
+                        kind == FINISH_BACKUP ? List.of() : BackupCodec.getEnds(in));
+            case NOTE_CRASH -> new Command.NoteCrash(in.getString(), BackupCodec.getAttempt(in));
             case KEEP_BACKUPS -> new Command.KeepBackups(in.getList(BackupCodec::getBackup));
             case REMOVE_BACKUP -> new Command.RemoveBackup(in.getString());
             case BEGIN_JOB ->

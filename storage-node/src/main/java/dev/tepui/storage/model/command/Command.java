@@ -4,6 +4,7 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.AttributeList;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Position;
@@ -393,6 +394,9 @@ public sealed interface Command {
     /** Notes how far tables have been copied; changes that nobody else waits for may go then. */
     record NoteArchived(List<ArchiveProgress> progress) implements OfArchiving {}
 
+    /** Replaces the known gaps of an archive for which the group has recorded progress. From pool version 9. */
+    record NoteGaps(int table, String archive, List<ArchiveGap> gaps) implements OfArchiving {}
+
     /**
      * Stores the first items of a table that is being filled. Refused as soon as the group has been told who wants the
      * table's changes: clients may write then. Repeating it changes nothing.
@@ -417,8 +421,8 @@ public sealed interface Command {
     record BeginBackup(String id, String name, String table, Archive archive, String resource, long nowMillis)
             implements OfBackups {}
 
-    /** A backup is complete, and its table no longer archived for it: {@code Reply.BackupIs}. */
-    record FinishBackup(String id, long atMillis, long items, long bytes) implements OfBackups {}
+    /** Completes a backup: {@code Reply.BackupIs}. {@code ends} as in {@link Archive}; empty before pool version 9. */
+    record FinishBackup(String id, long atMillis, long items, long bytes, List<Position> ends) implements OfBackups {}
 
     /**
      * Notes backups that were made otherwise, of a table that is deleted or by a pool that is lost: {@code Reply.Done}.
@@ -455,6 +459,9 @@ public sealed interface Command {
      * @param failure null when nothing does any more
      */
     record HoldUpJob(String job, Job.Failure failure) implements OfBackups {}
+
+    /** Records that a member died during an attempt at a RUNNING job: {@code Reply.JobIs}. From pool version 9. */
+    record NoteCrash(String job, Job.Attempt attempt) implements OfBackups {}
 
     /** Forgets jobs that have ended. */
     record ForgetJobs(List<String> jobs) implements OfBackups {}

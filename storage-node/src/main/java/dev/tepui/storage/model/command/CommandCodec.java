@@ -34,6 +34,7 @@ import java.util.UUID;
  *   30 MoveGroup, 31 NoteArrival, 32 NoteFailure, 33 RaiseVersion, 36 LookAtTable,
  *   40 another kind of a write of an item, by DynamoDB's rules, 41 WriteItems, 42 hash and key, fields of 14,
  *   50 MarkTime, 51 NoteArchived, 52 LoadItems, 53 a moment varint, then 21 or 22,
+ *   54 NoteGaps, 55 FinishBackup with ends, 56 NoteCrash,
  *   60 BeginBackup, 61 FinishBackup, 62 KeepBackups, 63 RemoveBackup,
  *   64 BeginJob, 65 FinishPart, 66 FinishJob, 67 ForgetJobs, 68 RestartBackups, 69 HoldUpJob,
  *   70 BeginSplit, 71 SplitGroup, 72 FinishSplit, 73 OfAllGroups, then another one,
@@ -211,8 +212,8 @@ public final class CommandCodec {
             case 70, 71, 72, 73 -> SplittingCodec.get(kind, in);
             case 80 -> new Command.ReplaceTarget(ScalableDimension.parse(in.getString()), getTarget(in), getTarget(in));
             case 81 -> new Command.DeclareScaledTable(getDeclaration(in), in.getList(ScalingCodec::get));
-            case 50, 51, 52 -> ArchivingCodec.get(kind, in);
-            case 60, 61, 62, 63, 64, 65, 66, 67, 68, 69 -> BackupsCodec.get(kind, in);
+            case 50, 51, 52, 54 -> ArchivingCodec.get(kind, in);
+            case 55, 56, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69 -> BackupsCodec.get(kind, in);
             case 100, 101 -> JoiningCodec.get(kind, in);
             case 3 -> new Command.DropTable(in.getInt(), getCount(in));
             case 4 -> getDeclaration(in);

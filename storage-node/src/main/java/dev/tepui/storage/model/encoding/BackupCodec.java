@@ -3,8 +3,10 @@ package dev.tepui.storage.model.encoding;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.GroupLayout;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -16,21 +18,27 @@ import java.util.TreeSet;
  * backup   01 · id · name · type 1 · status 1 · table · archive · created 8 · at varint · expires varint
  *          · items varint · bytes varint · resource
  * archive  pool · table · name · groups varint; where groups were divided, instead of their number 2^32 varint · which
- *          hashes groups own, see {@link PlacementCodec}
+ *          hashes groups own, see {@link PlacementCodec}. Where ends are known, before the groups: 2^32 + 1 varint
+ *          · ends (position …)
  * job      01 · id · kind of work 1 · its fields · parts varint · done (varint …) · status 1 · began 8 · ended varint
- *          · four counts varint · whether it has a failure 1 [· code · message]
+ *          · four counts varint · whether it has a failure 1 [· code · message]; a job with crashes has version 02 and
+ *          then crashes (part varint · attempt …)
  * </pre>
  *
  * Never change; a new layout takes a new version.
  */
 public final class BackupCodec {
     private static final int VERSION = 1;
+    private static final int JOB_WITH_CRASHES = 2;
     private static final int RESTORE = 1;
     private static final int EXPORT = 2;
     private static final int IMPORT = 3;
 
     /** Instead of a number of groups; programs that know no divided groups refuse it as too large. */
     private static final long DIVIDED = 1L << 32;
+
+    /** Instead of a number of groups, too: the ends of the groups come first. */
+    private static final long WITH_ENDS = DIVIDED + 1;
 
     private BackupCodec() {}
 
@@ -53,7 +61,7 @@ public final class BackupCodec {
 
     /** Reads a backup. */
     public static Backup getBackup(BinaryReader in) {
-        expectVersion(in, "backup");
+        getVersion(in, "backup", VERSION);
         return new Backup(
                 in.getString(),
                 in.getString(),
@@ -72,6 +80,9 @@ public final class BackupCodec {
     /** Appends an archive. */
     public static BinaryWriter put(BinaryWriter out, Archive archive) {
         out.putString(archive.pool()).putString(archive.table()).putString(archive.name());
+        if (!archive.ends().isEmpty()) {
+            putEnds(out.putVarint(WITH_ENDS), archive.ends());
+        }
         return archive.layout().splits().isEmpty()
                 ? out.putVarint(archive.groups())
                 : PlacementCodec.putLayout(out.putVarint(DIVIDED), archive.layout());
@@ -79,28 +90,60 @@ public final class BackupCodec {
 
     /** Reads an archive. */
     public static Archive getArchive(BinaryReader in) {
-        return new Archive(in.getString(), in.getString(), in.getString(), getLayout(in));
+        String pool = in.getString();
+        String table = in.getString();
+        String name = in.getString();
+        long groups = in.getVarint();
+        if (groups != WITH_ENDS) {
+            return new Archive(pool, table, name, getLayout(in, groups));
+        }
+        List<Position> ends = getEnds(in);
+        return new Archive(pool, table, name, getLayout(in, in.getVarint()), ends);
     }
 
-    private static GroupLayout getLayout(BinaryReader in) {
-        long groups = in.getVarint();
+    /** Appends the ends of an archive's groups. */
+    public static void putEnds(BinaryWriter out, List<Position> ends) {
+        out.putVarint(ends.size());
+        ends.forEach(end -> ChangeCodec.putPosition(out, end));
+    }
+
+    /** Reads what {@link #putEnds} wrote. */
+    public static List<Position> getEnds(BinaryReader in) {
+        return in.getList(ChangeCodec::getPosition);
+    }
+
+    private static GroupLayout getLayout(BinaryReader in, long groups) {
         return groups == DIVIDED ? PlacementCodec.getLayout(in) : GroupLayout.of(checked(groups));
     }
 
     /** Appends a job. */
     public static void put(BinaryWriter out, Job job) {
-        out.putByte(VERSION).putString(job.id());
+        out.putByte(job.crashes().isEmpty() ? VERSION : JOB_WITH_CRASHES).putString(job.id());
         put(out, job.work());
         out.putVarint(job.parts()).putVarint(job.done().size());
         job.done().forEach(out::putVarint);
         out.putByte(job.status().ordinal()).putLong(job.beganAtMillis()).putVarint(job.endedAtMillis());
         put(out, job.counts());
         putFailure(out, job.failure());
+        if (!job.crashes().isEmpty()) {
+            out.putVarint(job.crashes().size());
+            job.crashes().forEach(attempt -> put(out, attempt));
+        }
+    }
+
+    /** Appends an attempt at a part of a job. */
+    public static void put(BinaryWriter out, Job.Attempt attempt) {
+        out.putVarint(attempt.part()).putString(attempt.id());
+    }
+
+    /** Reads an attempt at a part of a job. */
+    public static Job.Attempt getAttempt(BinaryReader in) {
+        return new Job.Attempt(getCount(in), in.getString());
     }
 
     /** Reads a job. */
     public static Job getJob(BinaryReader in) {
-        expectVersion(in, "job");
+        int version = getVersion(in, "job", JOB_WITH_CRASHES);
         return new Job(
                 in.getString(),
                 getWork(in),
@@ -110,7 +153,8 @@ public final class BackupCodec {
                 in.getLong(),
                 in.getVarint(),
                 getCounts(in),
-                getFailure(in));
+                getFailure(in),
+                version == VERSION ? List.of() : in.getList(BackupCodec::getAttempt));
     }
 
     private static void put(BinaryWriter out, Job.Work work) {
@@ -183,10 +227,11 @@ public final class BackupCodec {
         return (int) number;
     }
 
-    private static void expectVersion(BinaryReader in, String what) {
+    private static int getVersion(BinaryReader in, String what, int newest) {
         int version = in.getByte();
-        if (version != VERSION) {
+        if (version < VERSION || version > newest) {
             throw new EncodingException(what + " of unknown version " + version);
         }
+        return version;
     }
 }

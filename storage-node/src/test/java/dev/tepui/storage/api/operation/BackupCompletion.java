@@ -24,7 +24,7 @@ record BackupCompletion(Groups groups) {
         long second = nowMillis / SECOND_MILLIS * SECOND_MILLIS;
         for (Backup backup : catalogue.backups().values()) {
             if (backup.status() == Backup.Status.CREATING) {
-                write(Replica.CATALOGUE, new Command.FinishBackup(backup.id(), second, 0, 0));
+                write(Replica.CATALOGUE, new Command.FinishBackup(backup.id(), second, 0, 0, List.of()));
             }
         }
         for (Job job : catalogue.jobs().values()) {

@@ -21,7 +21,7 @@ class BackupFinishingTest {
     @Test
     void shouldHoldTheFirstMomentOfWhichEveryGroupHasTheItems() {
         assertThat(BackupFinishing.finishing("b", List.of(group(5_000, 9_000), group(8_000, 8_000))))
-                .isEqualTo(new Command.FinishBackup("b", 8_000, 6, 200));
+                .isEqualTo(new Command.FinishBackup("b", 8_000, 6, 200, List.of(Position.START, Position.START)));
     }
 
     @Test

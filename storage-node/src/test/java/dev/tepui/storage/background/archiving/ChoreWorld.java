@@ -197,7 +197,7 @@ final class ChoreWorld {
     /** A backup that is complete. */
     Backup backUp(Table table, String id) {
         beginBackup(table, id);
-        Reply finished = apply(new Command.FinishBackup(id, time.nowMillis(), 1, 10));
+        Reply finished = apply(new Command.FinishBackup(id, time.nowMillis(), 1, 10, List.of()));
         settle(catalogue().get(table.name()));
         return ((Reply.BackupIs) finished).backup();
     }

@@ -134,7 +134,7 @@ class BackupsPropertyTest {
         }
         return switch (random.nextInt(12)) {
             case 0, 1 -> beginBackup(table);
-            case 2 -> new Command.FinishBackup(any("b"), time, 1, 1);
+            case 2 -> new Command.FinishBackup(any("b"), time, 1, 1, List.of());
             case 3 -> new Command.RemoveBackup(any("b"));
             case 4 -> new Command.BeginDeleteTable(name, null);
             case 5 -> new Command.RemoveTable(table.number());

@@ -56,14 +56,14 @@ class BackupsTransitionTest {
                 .containsExactly(new TableArchive("backup-b1", TableArchive.Status.STARTING));
         assertThat(table().status()).isEqualTo(Table.Status.ACTIVE);
 
-        Reply finished = group.apply(new Command.FinishBackup("b1", 5000, 7, 700));
+        Reply finished = group.apply(new Command.FinishBackup("b1", 5000, 7, 700, List.of()));
         Backup available = ((Reply.BackupIs) finished).backup();
         assertThat(available.status()).isEqualTo(Backup.Status.AVAILABLE);
         assertThat(available.atMillis()).isEqualTo(5000);
         assertThat(available.items()).isEqualTo(7);
         assertThat(available.bytes()).isEqualTo(700);
         assertThat(table().consumers().archives().wanted()).isEmpty();
-        assertThat(group.apply(new Command.FinishBackup("b1", 6000, 8, 800)))
+        assertThat(group.apply(new Command.FinishBackup("b1", 6000, 8, 800, List.of())))
                 .as("once more")
                 .isEqualTo(finished);
     }
@@ -103,14 +103,14 @@ class BackupsTransitionTest {
         assertThat(table().consumers().archives().wanted()).isEmpty();
         assertThat(group.apply(new Command.RemoveBackup("b1")))
                 .isEqualTo(new Reply.Refused(Kind.BACKUP_NOT_FOUND, "Backup not found: b1"));
-        assertThat(kind(group.apply(new Command.FinishBackup("b1", 5000, 7, 700))))
+        assertThat(kind(group.apply(new Command.FinishBackup("b1", 5000, 7, 700, List.of()))))
                 .isEqualTo(Kind.BACKUP_NOT_FOUND);
     }
 
     @Test
     void shouldKeepABackupWhenItsTableIsGone() {
         begun("b1", null);
-        group.apply(new Command.FinishBackup("b1", 5000, 7, 700));
+        group.apply(new Command.FinishBackup("b1", 5000, 7, 700, List.of()));
         group.apply(new Command.BeginDeleteTable("orders", null));
         group.apply(new Command.RemoveTable(orders.number()));
         declare("orders", "t-2");

@@ -37,7 +37,7 @@ class JobsTransitionTest {
         group.apply(table("orders", "t-1"));
         Archive archive = new Archive("pool", "t-1", "backup-b1", 2);
         group.apply(new Command.BeginBackup("b1", "nightly", "orders", archive, null, 1000));
-        group.apply(new Command.FinishBackup("b1", 5000, 7, 700));
+        group.apply(new Command.FinishBackup("b1", 5000, 7, 700, List.of()));
     }
 
     private Table begun(String id) {

@@ -5,6 +5,7 @@ import static dev.tepui.storage.model.command.CommandCodecTest.bytes;
 import static dev.tepui.storage.model.command.CommandCodecTest.request;
 
 import dev.tepui.storage.model.catalogue.AttributeList;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
 import java.util.List;
@@ -34,6 +35,10 @@ final class ArchivingMessages {
                 request(new Command.KeepAttributeList(new AttributeList(List.of("state", "é漢😀")), 1 << 24)));
         all.put("request-mark-time", request(new Command.MarkTime(MILLIS)));
         all.put("request-note-archived", request(new Command.NoteArchived(List.of(progress))));
+        List<ArchiveGap> gaps =
+                List.of(new ArchiveGap(MILLIS, MILLIS + 5_000), new ArchiveGap(MILLIS + 9_000, ArchiveGap.OPEN));
+        all.put("request-note-gaps", request(new Command.NoteGaps(7, "continuous-300", gaps)));
+        all.put("read-reply-archives-are-with-gaps", new ReadReply.ArchivesAre(List.of(progress.with(gaps), progress)));
         all.put("request-load-items", request(new Command.LoadItems(7, items, FULL_WRITE.indexes())));
         all.put("request-load-plain-items", request(new Command.LoadItems(7, items, null)));
         UUID id = new UUID(0x0102030405060708L, 0x090A0B0C0D0E0F10L);

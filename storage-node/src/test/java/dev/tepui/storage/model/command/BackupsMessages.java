@@ -6,6 +6,7 @@ import static dev.tepui.storage.model.command.CommandCodecTest.request;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
@@ -89,7 +90,7 @@ final class BackupsMessages {
         all.put(
                 "request-begin-backup-of-divided-groups",
                 request(new Command.BeginBackup("b1", "nightly", "orders", divided, null, MILLIS)));
-        all.put("request-finish-backup", request(new Command.FinishBackup("b1", MILLIS, 3, 1L << 33)));
+        all.put("request-finish-backup", request(new Command.FinishBackup("b1", MILLIS, 3, 1L << 33, List.of())));
         all.put("request-keep-backups", request(new Command.KeepBackups(List.of(BACKUP))));
         all.put("request-remove-backup", request(new Command.RemoveBackup("b1")));
         Job.Work restore = new Job.Restore(7, ARCHIVE, MILLIS, ARN, "b1");
@@ -115,5 +116,15 @@ final class BackupsMessages {
         all.put("reply-restore-is", new Reply.JobIs(job(continuous, Job.Status.COMPLETED, MILLIS, null)));
         all.put("reply-import-is", new Reply.JobIs(job(new Job.Import(7, "{}"), Job.Status.FAILED, MILLIS, FAILURE)));
         all.put("reply-archived-table-is", new Reply.TableIs(TABLE));
+        addEndsAndCrashes(all, divided);
+    }
+
+    private static void addEndsAndCrashes(Map<String, Object> all, Archive archive) {
+        List<Position> ends = List.of(Position.endOf(1L << 40), new Position(7, 2));
+        Job.Attempt attempt = new Job.Attempt(300, "an-attempt");
+        Job restore = job(new Job.Restore(7, archive.endingAt(ends), MILLIS, ARN, null), Job.Status.RUNNING, 0, null);
+        all.put("request-finish-backup-with-ends", request(new Command.FinishBackup("b1", MILLIS, 3, 1L << 33, ends)));
+        all.put("request-note-crash", request(new Command.NoteCrash("j1", attempt)));
+        all.put("reply-restore-is-with-ends-and-crashes", new Reply.JobIs(restore.crashed(attempt)));
     }
 }

@@ -126,7 +126,7 @@ class BackupAdminTest {
         assertGolden(admin.list(), "backups-creating.json");
 
         String id = groups.catalogue().backups().firstKey();
-        groups.apply(Replica.CATALOGUE, new Command.FinishBackup(id, NOW_MILLIS + 60_000, 3, 4_096));
+        groups.apply(Replica.CATALOGUE, new Command.FinishBackup(id, NOW_MILLIS + 60_000, 3, 4_096, List.of()));
         assertGolden(admin.list(), "backups.json");
 
         assertThat(answer(admin.delete(id)).status()).isEqualTo(200);
@@ -155,7 +155,7 @@ class BackupAdminTest {
         post();
         assertThat(putRestored().status()).as("being made").isEqualTo(409);
         String id = groups.catalogue().backups().firstKey();
-        groups.apply(Replica.CATALOGUE, new Command.FinishBackup(id, NOW_MILLIS + 60_000, 3, 4_096));
+        groups.apply(Replica.CATALOGUE, new Command.FinishBackup(id, NOW_MILLIS + 60_000, 3, 4_096, List.of()));
 
         assertThat(putRestored().status()).isEqualTo(200);
         Job job = groups.catalogue().jobs().firstEntry().getValue();

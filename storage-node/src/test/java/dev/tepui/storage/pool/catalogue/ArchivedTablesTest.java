@@ -210,7 +210,7 @@ class ArchivedTablesTest {
                 .as("groups keep changes for it")
                 .isTrue();
 
-        groups.apply(Replica.CATALOGUE, new Command.FinishBackup("b1", 5_000, 0, 0));
+        groups.apply(Replica.CATALOGUE, new Command.FinishBackup("b1", 5_000, 0, 0, List.of()));
         time.pass(1_000);
         assertThat(now("orders")).isNull();
         assertThat(groups.catalogue().backups()).containsOnlyKeys("b1");

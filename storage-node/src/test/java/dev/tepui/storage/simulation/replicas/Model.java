@@ -282,7 +282,7 @@ final class Model {
                         .forEach(progress -> changesOf(progress.table()).archive(progress));
                 yield new Reply.Done();
             }
-            case Command.LoadItems load -> throw new IllegalArgumentException(load.toString());
+            default -> throw new IllegalArgumentException(command.toString());
         };
     }
 
