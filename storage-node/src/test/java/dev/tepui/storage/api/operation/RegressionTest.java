@@ -79,7 +79,8 @@ class RegressionTest {
                 .matcher(parts.length > 1 ? parts[1] : "")
                 .replaceAll(match -> match.group(1).repeat(Integer.parseInt(match.group(2))));
         HttpResponse<String> response = server.call(parts[0], body);
-        return "< " + response.statusCode() + " " + abbreviated(response.body());
+        String portable = response.body().replace(server.uri().getAuthority(), "<host>");
+        return "< " + response.statusCode() + " " + abbreviated(portable);
     }
 
     /** Shortens long runs of one character, and drops the namespace of an error, which {@link GoldenTest} pins. */
