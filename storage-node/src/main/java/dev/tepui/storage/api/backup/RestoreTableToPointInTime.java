@@ -4,6 +4,7 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.RestoreSummary;
 import dev.tepui.storage.model.catalogue.RestoreSource;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
@@ -87,6 +88,10 @@ record RestoreTableToPointInTime(BackupLookup lookup, Backups backups, Restoring
         }
         if (moment == LATEST) {
             return times.latestMillis();
+        }
+        ArchiveGap gap = times.gapBetween(moment, moment);
+        if (gap != null) {
+            throw ApiError.of(ApiError.Type.INVALID_RESTORE_TIME, "Table '" + table + "': " + gap.describe());
         }
         if (!times.include(moment)) {
             throw ApiError.of(

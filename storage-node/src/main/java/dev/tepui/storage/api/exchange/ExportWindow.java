@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.exchange;
 
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
 import dev.tepui.storage.wire.error.ApiError;
@@ -48,8 +49,12 @@ record ExportWindow(long fromMillis, long toMillis) {
     /** Refuses moments that are lost, or before the first copy of the table. */
     void check(RestorableTimes times) {
         long first = fromMillis == 0 ? toMillis : fromMillis;
-        if (!times.areKnown() || first < times.earliestMillis()) {
+        if (!times.areKnown() || first < times.firstMillis()) {
             throw invalid("Point in Time Recovery is not available for specified export time");
+        }
+        ArchiveGap gap = times.gapBetween(first, toMillis);
+        if (gap != null) {
+            throw invalid(gap.describe());
         }
     }
 

@@ -21,8 +21,8 @@ public final class ArchiveReader {
     /**
      * The items that the table had at a moment in that group, by hash and key.
      *
-     * @param atMillis changes that took place before then are in it; a moment that the catalogue knows to be complete,
-     *     since the end of an archive cannot tell whether something is missing after it
+     * @param atMillis changes that took place before then are in it; a recovery point that the groups had archived when
+     *     they reported {@link Archive#ends}
      */
     public Reading<ArchivedItem> items(Archive archive, int group, long atMillis) {
         History history = new History(store, archive, group, scratch);

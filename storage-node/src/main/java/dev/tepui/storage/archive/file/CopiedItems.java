@@ -26,6 +26,11 @@ final class CopiedItems {
         this.items = manifest.getVarint();
     }
 
+    /** Whether a listing shows every object of the copy. */
+    boolean areAllAmong(GroupFiles files) {
+        return files.items().stream().filter(some -> some.areOf(copy)).count() == objects;
+    }
+
     /** The next one; null when there is none, and then it is not to be asked again. */
     ArchivedItem next() {
         ArchivedItem item = read();

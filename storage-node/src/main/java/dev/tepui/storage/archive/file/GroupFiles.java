@@ -6,7 +6,6 @@ import dev.tepui.storage.archive.file.ArchiveFile.Items;
 import dev.tepui.storage.model.changelog.Position;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -43,28 +42,6 @@ public record GroupFiles(List<Copy> copies, List<Items> items, List<Changes> cha
                 .filter(copy -> copy.firstMillis() <= atMillis && before.isAfter(copy.from()))
                 .reduce((earlier, later) -> later)
                 .orElse(null);
-    }
-
-    /**
-     * How many objects of changes follow the newest copy up to a position. Empty when the items cannot be put together:
-     * there is no copy, or something is missing after it.
-     */
-    public OptionalInt changesAfterCopy(Position upTo) {
-        if (copies.isEmpty()) {
-            return OptionalInt.empty();
-        }
-        Position done = copies.getLast().from();
-        int objects = 0;
-        for (Changes some : changes) {
-            if (some.after().isAfter(done)) {
-                return OptionalInt.empty();
-            }
-            if (some.upTo().isAfter(done)) {
-                done = some.upTo();
-                objects++;
-            }
-        }
-        return upTo.isAfter(done) ? OptionalInt.empty() : OptionalInt.of(objects);
     }
 
     /**

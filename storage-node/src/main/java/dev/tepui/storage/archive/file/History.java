@@ -14,6 +14,7 @@ import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -30,6 +31,7 @@ final class History implements AutoCloseable {
 
     private final Lineage lineage;
     private final GroupLayout layout;
+    private final List<Position> ends;
     private final int group;
     private final Scratch scratch;
     private CopiedItems copied;
@@ -37,6 +39,7 @@ final class History implements AutoCloseable {
     History(ObjectStore store, Archive archive, int group, Scratch.Factory scratch) {
         this.lineage = new Lineage(store, archive);
         this.layout = archive.layout();
+        this.ends = archive.ends();
         this.group = group;
         this.scratch = scratch.open();
     }
@@ -47,32 +50,20 @@ final class History implements AutoCloseable {
         if (stages.isEmpty()) {
             throw lineage.directory(group).damaged("no copy of its items can be used for moment " + fromMillis);
         }
+        ChangeChain chain = ChangeChain.of(stages, ends, toMillis);
+        ChangeChain.Missing missing = chain.missing();
+        if (missing != null) {
+            throw lineage.directory(missing.group())
+                    .damaged("the changes from log index " + missing.after().index() + " to "
+                            + missing.upTo().index() + " are missing, and the recovery point "
+                            + Instant.ofEpochMilli(toMillis) + " needs them");
+        }
         Lineage.Stage first = stages.getFirst();
         copied = new CopiedItems(
                 lineage.directory(first.group()),
                 first.copy(),
                 KeyCodec.hashes(layout.firstHash(group), layout.lastHash(group)));
-        stages.forEach(stage -> sort(stage, fromMillis, toMillis));
-    }
-
-    private void sort(Lineage.Stage stage, long fromMillis, long toMillis) {
-        GroupDirectory directory = lineage.directory(stage.group());
-        Position done = stage.after();
-        for (ArchiveFile.Changes some : stage.files().changes()) {
-            if (!stage.upTo().isAfter(done)) {
-                return;
-            }
-            if (some.after().isAfter(done)) {
-                throw directory.damaged("the changes from " + done + " to " + some.after() + " are missing");
-            }
-            if (some.upTo().isAfter(done)) {
-                sort(stage, some, done, fromMillis, toMillis);
-                done = some.upTo();
-            }
-            if (some.lastMillis() >= toMillis) {
-                return;
-            }
-        }
+        chain.links().forEach(link -> sort(link.stage(), link.file(), link.after(), fromMillis, toMillis));
     }
 
     private void sort(Lineage.Stage stage, ArchiveFile.Changes file, Position done, long fromMillis, long toMillis) {

@@ -70,7 +70,7 @@ final class Lineage {
         List<ArchiveFile.Copy> copies = files(group).copies();
         int first = copies.size();
         for (int one = group; one < archive.layout().count(); one++) {
-            if (isFrom(one, group)) {
+            if (archive.layout().ancestry(one).contains(group)) {
                 List<Stage> stages = of(one, earliestMillis);
                 Stage here = stages.stream()
                         .filter(stage -> stage.group() == group)
@@ -83,15 +83,6 @@ final class Lineage {
             }
         }
         return copies.get(first);
-    }
-
-    /** Whether a group is another one, or came from it. */
-    private boolean isFrom(int group, int ancestor) {
-        return group == ancestor
-                || archive.layout()
-                        .origin(group)
-                        .filter(split -> isFrom(split.parent(), ancestor))
-                        .isPresent();
     }
 
     /** Where a group writes. */

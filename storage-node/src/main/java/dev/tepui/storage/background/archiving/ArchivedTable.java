@@ -1,6 +1,8 @@
 package dev.tepui.storage.background.archiving;
 
+import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableArchive;
 import java.util.List;
@@ -9,15 +11,46 @@ import java.util.List;
  * A table and one of the archives to which it is copied.
  *
  * @param archive its name
+ * @param awaitedMillis the latest recovery point that a running export needs; 0 if there is none
+ * @param failedJobMillis when a job that read the archive last failed; 0 if none has
  */
-record ArchivedTable(Table table, String archive) {
+record ArchivedTable(Table table, String archive, long awaitedMillis, long failedJobMillis) {
+    /** An archive that no job has read. */
+    ArchivedTable(Table table, String archive) {
+        this(table, archive, 0, 0);
+    }
+
     /** All that groups keep changes for, or are about to. A table that is being deleted is archived to its end. */
     static List<ArchivedTable> of(Catalogue catalogue) {
         return catalogue.tables().values().stream()
                 .flatMap(table -> table.consumers().archives().wanted().stream()
                         .map(TableArchive::name)
-                        .map(archive -> new ArchivedTable(table, archive)))
+                        .map(archive -> of(table, archive, catalogue)))
                 .toList();
+    }
+
+    private static ArchivedTable of(Table table, String name, Catalogue catalogue) {
+        long awaited = 0;
+        long failed = 0;
+        for (Job job : catalogue.jobs().values()) {
+            Archive read = References.archive(job.work());
+            if (read == null || !read.table().equals(table.id()) || !read.name().equals(name)) {
+                continue;
+            }
+            if (job.status() == Job.Status.FAILED) {
+                failed = Math.max(failed, job.endedAtMillis());
+            } else if (job.status() == Job.Status.RUNNING && job.work() instanceof Job.Export export) {
+                awaited = Math.max(awaited, export.toMillis());
+            }
+        }
+        return new ArchivedTable(table, name, awaited, failed);
+    }
+
+    /** Whether something has happened since {@code before} that should not wait for the next regular round. */
+    boolean isMoreUrgentThan(ArchivedTable before) {
+        return isEnding() && !before.isEnding()
+                || awaitedMillis > before.awaitedMillis
+                || failedJobMillis > before.failedJobMillis;
     }
 
     /** Whether the archive goes on until somebody ends it, and is not only for one backup. */

@@ -10,6 +10,6 @@ public interface ArchivingObserver {
     /** Something could not be copied, and is tried again; null when it is not for the object store. */
     void failed(String table, ObjectStoreException.Kind reason);
 
-    /** A table cannot be restored to earlier moments any more: its archive began anew. */
+    /** A table cannot be restored to earlier moments any more: its archive was restarted, or has a new gap. */
     void restarted(String table);
 }

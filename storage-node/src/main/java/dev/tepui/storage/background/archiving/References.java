@@ -49,7 +49,7 @@ final class References {
     }
 
     /** The archive that a job reads; null when it reads none. */
-    private static Archive archive(Job.Work work) {
+    static Archive archive(Job.Work work) {
         return switch (work) {
             case Job.Restore restore -> restore.archive();
             case Job.Export export -> export.archive();

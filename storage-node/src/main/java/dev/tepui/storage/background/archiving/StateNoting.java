@@ -4,6 +4,7 @@ import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.file.PoolState.RestorableTable;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
@@ -39,9 +40,9 @@ final class StateNoting implements Chore {
         for (Table table : catalogue.tables().values()) {
             RestorableTimes times = parts.threads().await(RestorableTimes.of(parts.groups(), table, now));
             if (times.areKnown()) {
-                String archive = table.continuousBackups().archive();
-                tables.add(new RestorableTable(
-                        table, parts.archive(table, archive, times.layout()), times.latestMillis()));
+                Archive archive =
+                        times.archive(parts.place().files().pool(), table).storableIn(catalogue.poolVersion());
+                tables.add(new RestorableTable(table, archive, times.latestMillis()));
             }
         }
         Catalogue later = parts.latest();

@@ -1,8 +1,10 @@
 package dev.tepui.storage.background.archiving;
 
+import dev.tepui.storage.archive.file.ArchiveInspection;
 import dev.tepui.storage.archive.file.ArchiveWriter;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.background.archiving.ArchiveThreads.Lane;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Position;
@@ -26,6 +28,9 @@ final class TableArchiving {
 
     private static final long RETRY_MILLIS = 1_000;
 
+    /** So many change files that a new full copy is always worth it. */
+    private static final int UNREADABLE = Integer.MAX_VALUE / 2;
+
     private final ArchivingParts parts;
     private final GroupReader group;
     private final ArchiveWriter writer;
@@ -35,13 +40,16 @@ final class TableArchiving {
 
     private final AtomicInteger objectsSinceCopy = new AtomicInteger();
     private final Failures failures;
+    private final Failures checkFailures;
     private final Retention retention;
+    private final GapDetection gaps;
     private volatile ArchivedTable archived;
     private volatile boolean closed;
 
     /** The last full copy that this node has made; null when there is none. */
     private volatile ItemCopying.Done copied;
 
+    private volatile boolean hasOpenGap;
     private volatile long copiedAtMillis;
     private volatile long dueAtMillis;
 
@@ -56,7 +64,9 @@ final class TableArchiving {
                         archived.table(), archived.archive(), parts.groups().layout()),
                 group.group());
         this.failures = new Failures(parts, group);
-        this.retention = new Retention(parts, writer, group.group());
+        this.checkFailures = new Failures(parts, group);
+        this.retention = new Retention(parts, writer);
+        this.gaps = new GapDetection(parts, group);
         this.copiedAtMillis = parts.scheduler().nowMillis();
     }
 
@@ -66,7 +76,7 @@ final class TableArchiving {
 
     /** The table may have changed; the archive is the same. Returns this. */
     TableArchiving update(ArchivedTable changed) {
-        if (changed.isEnding() && !archived.isEnding()) {
+        if (changed.isMoreUrgentThan(archived)) {
             dueAtMillis = 0;
         }
         archived = changed;
@@ -130,9 +140,12 @@ final class TableArchiving {
         }
         // Nothing is old before there is a full copy.
         if (archived.isContinuous() && first > 0 && retention.isDue(archived.table())) {
-            parts.threads().execute(Lane.REMOVALS, () -> removeOld(after.copied()));
+            parts.threads().execute(Lane.REMOVALS, () -> retention.run(archived));
         }
-        dueAtMillis = changes.complete() ? now + pauseMillis(after) : now;
+        dueAtMillis = changes.complete() ? now + pauseMillis(after, before.gaps()) : now;
+        if (archived.isContinuous() && before.firstMillis() > 0 && gaps.tryBegin(archived)) {
+            parts.threads().execute(Lane.REMOVALS, this::detectGaps);
+        }
         if (copies.get() != copiesBefore) {
             // One has ended during this round, and nobody would look again for a while.
             dueAtMillis = now;
@@ -144,8 +157,10 @@ final class TableArchiving {
      * Short while somebody waits for the archive to become usable. A backup ends when the slowest group is ready, which
      * may take hours: the longer it has taken, the less a moment matters.
      */
-    private long pauseMillis(ArchiveProgress progress) {
-        if (archived.isEnding()) {
+    private long pauseMillis(ArchiveProgress progress, List<ArchiveGap> known) {
+        boolean isJustClosed =
+                known.stream().anyMatch(gap -> !gap.isOpen() && gap.untilMillis() > progress.lastMillis());
+        if (archived.isEnding() || isJustClosed || archived.awaitedMillis() > progress.lastMillis()) {
             return SOON_MILLIS;
         }
         if (progress.firstMillis() == 0 && !copying.get()) {
@@ -172,10 +187,28 @@ final class TableArchiving {
                 > Math.max(itemBytes, parts.pace().changesMinBytes());
     }
 
-    private void removeOld(Position copiedBefore) {
-        int objects = retention.run(archived, copiedBefore);
-        if (objects > 0) {
-            objectsSinceCopy.set(objects);
+    private void detectGaps() {
+        int copiesBefore = copies.get();
+        try {
+            ArchiveInspection found = gaps.run(archived);
+            if (found == null) {
+                return;
+            }
+            checkFailures.end();
+            hasOpenGap = found.gaps().stream().anyMatch(ArchiveGap::isOpen);
+            if (copies.get() == copiesBefore) {
+                objectsSinceCopy.set(found.changeFiles().orElse(UNREADABLE));
+            } else if (hasOpenGap) {
+                // The listing may be older than the copy.
+                gaps.expedite();
+            }
+            if (found.changeFiles().isEmpty() || !found.gaps().isEmpty()) {
+                dueAtMillis = 0;
+            }
+        } catch (RuntimeException failure) {
+            if (!closed) {
+                checkFailures.note(archived, failure, List.of());
+            }
         }
     }
 
@@ -198,6 +231,9 @@ final class TableArchiving {
                 copied = done;
                 copiedAtMillis = parts.scheduler().nowMillis();
                 objectsSinceCopy.addAndGet(-objects);
+                if (hasOpenGap) {
+                    gaps.expedite();
+                }
                 failures.end();
             }
         } catch (RuntimeException failure) {

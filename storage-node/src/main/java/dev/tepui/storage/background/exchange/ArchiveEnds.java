@@ -1,5 +1,7 @@
 package dev.tepui.storage.background.exchange;
 
+import dev.tepui.storage.model.catalogue.Archive;
+import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.table.Table;
@@ -14,13 +16,15 @@ import java.util.function.Supplier;
 /** Knows whether all that an export wants has been copied to the object store. Safe from any thread; never blocks. */
 final class ArchiveEnds {
     /** How far an archive is, as an export sees it. */
-    enum End {
-        /** Something may be missing yet. */
-        AHEAD,
-        /** The archive is complete up to the export's moment. */
-        REACHED,
-        /** The archive has ended, and may not be complete: nobody can tell any more. */
-        LOST
+    sealed interface End {
+        /** Changes before the export's recovery point may still be on their way to the store. */
+        record Ahead() implements End {}
+
+        /** The archive is complete up to the export's recovery point; {@code archive} has the ends of its groups. */
+        record Reached(Archive archive) implements End {}
+
+        /** The archive has ended, and whether it is complete cannot be determined any more. */
+        record Lost() implements End {}
     }
 
     private final Groups groups;
@@ -36,12 +40,12 @@ final class ArchiveEnds {
         this.nowMillis = nowMillis;
     }
 
-    /** What is known now; as long as it is AHEAD, who asks again a little later is told more. */
+    /** What is known now; as long as it is {@link End.Ahead}, who asks again a little later is told more. */
     End of(Job job) {
         CompletableFuture<End> last = answers.get(job.id());
         boolean isAnswered = last != null && last.isDone();
-        End end = isAnswered && !last.isCompletedExceptionally() ? last.join() : End.AHEAD;
-        if (end == End.AHEAD && (last == null || isAnswered)) {
+        End end = isAnswered && !last.isCompletedExceptionally() ? last.join() : new End.Ahead();
+        if (end instanceof End.Ahead && (last == null || isAnswered)) {
             answers.keySet().retainAll(catalogue.get().jobs().keySet());
             answers.put(job.id(), ask((Job.Export) job.work()));
         }
@@ -56,15 +60,20 @@ final class ArchiveEnds {
                 .orElse(null);
         if (table == null) {
             // The last backup of a deleted table is made when its archive is complete.
-            boolean isComplete = now.backups().values().stream()
-                    .anyMatch(backup -> backup.archive().isSameAs(export.archive()));
-            return CompletableFuture.completedFuture(isComplete ? End.REACHED : End.LOST);
+            return CompletableFuture.completedFuture(now.backups().values().stream()
+                    .map(Backup::archive)
+                    .filter(export.archive()::isSameAs)
+                    .<End>map(End.Reached::new)
+                    .findFirst()
+                    .orElseGet(End.Lost::new));
         }
         if (!export.archive().name().equals(table.continuousBackups().archive())) {
-            return CompletableFuture.completedFuture(End.LOST);
+            return CompletableFuture.completedFuture(new End.Lost());
         }
         return RestorableTimes.of(groups, table, nowMillis.getAsLong())
-                .thenApply(times -> times.latestMillis() >= export.toMillis() ? End.REACHED : End.AHEAD)
+                .<End>thenApply(times -> times.lastMillis() >= export.toMillis()
+                        ? new End.Reached(export.archive().endingAt(times.ends()))
+                        : new End.Ahead())
                 .toCompletableFuture();
     }
 }

@@ -13,6 +13,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
+import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.encoding.ItemCodec;
@@ -52,18 +53,24 @@ record Exporting(
 
     @Override
     public boolean isReady(Job job, int part) {
-        return ends.apply(job) != ArchiveEnds.End.AHEAD;
+        return !(ends.apply(job) instanceof ArchiveEnds.End.Ahead);
     }
 
     @Override
     public Job.Counts run(Job job, int part) throws InterruptedException {
-        if (ends.apply(job) == ArchiveEnds.End.LOST) {
+        if (!(ends.apply(job) instanceof ArchiveEnds.End.Reached(Archive complete))) {
             throw new JobFailedException(
                     "PointInTimeRecoveryUnavailable",
                     "Point in time recovery was disabled, or began anew, before all items could be exported",
                     null);
         }
-        Job.Export export = (Job.Export) job.work();
+        Job.Export asked = (Job.Export) job.work();
+        Job.Export export = new Job.Export(
+                asked.tableArn(),
+                asked.archive().endingAt(complete.ends()),
+                asked.fromMillis(),
+                asked.toMillis(),
+                asked.request());
         ExportRequest wanted = wanted(export);
         ObjectStore bucket = new UserBucket(wanted.bucket(), stores);
         ExportFolder folder = wanted.folder(job.id());

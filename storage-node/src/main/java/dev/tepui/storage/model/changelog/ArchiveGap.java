@@ -1,5 +1,7 @@
 package dev.tepui.storage.model.changelog;
 
+import java.time.Instant;
+
 /**
  * Recovery points that cannot be restored because objects of the archive are missing. Epoch milliseconds, whole
  * seconds.
@@ -14,6 +16,14 @@ public record ArchiveGap(long fromMillis, long untilMillis) {
     /** Whether every later recovery point is affected. */
     public boolean isOpen() {
         return untilMillis == OPEN;
+    }
+
+    /** An explanation for users. */
+    public String describe() {
+        return "Objects are missing from the object store, so the recovery points from "
+                + Instant.ofEpochMilli(fromMillis)
+                + (isOpen() ? " until the next full copy" : " until " + Instant.ofEpochMilli(untilMillis))
+                + " cannot be restored";
     }
 
     /** Whether the gap contains a recovery point from {@code firstMillis} to {@code lastMillis}, both inclusive. */

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Which group owns which hashes, and how that has come. A pool begins with groups that own consecutive, equally large
@@ -153,6 +155,15 @@ public final class GroupLayout {
     /** How a group came to be; empty for those with which the pool began. */
     public Optional<Split> origin(int group) {
         return checked(group) < initial ? Optional.empty() : Optional.of(splits.get(group - initial));
+    }
+
+    /** A group, the group that it was split from, that group's parent, and so on. */
+    public List<Integer> ancestry(int group) {
+        return Stream.iterate(
+                        group,
+                        Objects::nonNull,
+                        child -> origin(child).map(Split::parent).orElse(null))
+                .toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.tepui.storage.node.admin;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
 import dev.tepui.storage.pool.placement.Groups;
@@ -32,6 +33,13 @@ record TableBackups(RestorableTimes times, String failure, Job filling) {
                 : CompletableFuture.completedFuture(obstacle);
         return RestorableTimes.of(groups, table, nowMillis)
                 .exceptionally(silent -> RestorableTimes.NONE)
-                .thenCombine(failure, (times, reason) -> new TableBackups(times, reason, job));
+                .thenCombine(
+                        failure,
+                        (times, reason) -> new TableBackups(times, reason == null ? openGap(times) : reason, job));
+    }
+
+    private static String openGap(RestorableTimes times) {
+        ArchiveGap gap = times.gapBetween(times.lastMillis(), times.lastMillis());
+        return gap == null ? null : gap.describe();
     }
 }

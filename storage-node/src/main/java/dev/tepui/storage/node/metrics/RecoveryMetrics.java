@@ -3,6 +3,7 @@ package dev.tepui.storage.node.metrics;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -105,7 +106,13 @@ public final class RecoveryMetrics extends Collector {
                         instanceof ReadReply.ArchivesAre known
                 ? known.find(backups.archive())
                 : null;
-        return Math.max(progress == null ? 0 : progress.lastMillis(), backups.sinceMillis());
+        long last = progress == null
+                ? 0
+                : progress.gaps().stream()
+                        .filter(ArchiveGap::isOpen)
+                        .mapToLong(ArchiveGap::fromMillis)
+                        .reduce(progress.lastMillis(), Math::min);
+        return Math.max(last, backups.sinceMillis());
     }
 
     /** Those of tables that there are: the series of others would never end. */

@@ -7,7 +7,6 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.List;
@@ -58,7 +57,7 @@ public final class LastMoments {
      * Keeps the backup as soon as the archive is complete up to the end. Completes with whether that is done; may be
      * asked again, also when it is.
      */
-    CompletionStage<Boolean> keep(Table table) {
+    CompletionStage<Boolean> keep(Table table, int poolVersion) {
         OptionalLong now = poolMillis.get();
         if (now.isEmpty()) {
             return CompletableFuture.completedFuture(false);
@@ -68,7 +67,7 @@ public final class LastMoments {
         return RestorableTimes.of(groups, table, now.getAsLong()).thenCompose(times -> {
             long moment = Math.max(end, times.earliestMillis());
             return times.include(moment)
-                    ? keep(table, moment, times.layout())
+                    ? keep(table, moment, times.archive(pool.get(), table).storableIn(poolVersion))
                     : CompletableFuture.completedFuture(false);
         });
     }
@@ -77,10 +76,11 @@ public final class LastMoments {
         return (millis + SECOND_MILLIS - 1) / SECOND_MILLIS * SECOND_MILLIS;
     }
 
-    private CompletionStage<Boolean> keep(Table table, long moment, GroupLayout layout) {
+    private CompletionStage<Boolean> keep(Table table, long moment, Archive archive) {
         return statistics(table)
                 .thenCompose(statistics -> groups.write(
-                        Replica.CATALOGUE, new Command.KeepBackups(List.of(backup(table, moment, layout, statistics)))))
+                        Replica.CATALOGUE,
+                        new Command.KeepBackups(List.of(backup(table, moment, archive, statistics)))))
                 .thenApply(reply -> {
                     boolean kept = reply instanceof Reply.Done;
                     if (kept) {
@@ -100,7 +100,7 @@ public final class LastMoments {
         return sum.thenApply(ReadReply.StatisticsAre::shown);
     }
 
-    private Backup backup(Table table, long moment, GroupLayout layout, ReadReply.StatisticsAre statistics) {
+    private Backup backup(Table table, long moment, Archive archive, ReadReply.StatisticsAre statistics) {
         return new Backup(
                 // Tables that are deleted in the same second are told apart.
                 String.format(Locale.ROOT, "%014d-%.8s", moment, table.id()),
@@ -108,7 +108,7 @@ public final class LastMoments {
                 Backup.Type.SYSTEM,
                 Backup.Status.AVAILABLE,
                 table.with(Table.Status.ACTIVE),
-                new Archive(pool.get(), table.id(), table.continuousBackups().archive(), layout),
+                archive,
                 moment,
                 moment,
                 moment + table.continuousBackups().periodDays() * DAY_MILLIS,

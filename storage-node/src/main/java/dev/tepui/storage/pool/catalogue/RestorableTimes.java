@@ -1,26 +1,41 @@
 package dev.tepui.storage.pool.catalogue;
 
+import dev.tepui.storage.model.catalogue.Archive;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
- * The moments to which a table with continuous backups can be restored: all whole seconds from the first to the last.
+ * The recovery points of a table with continuous backups: the whole seconds from the first to the last that are in no
+ * gap. DynamoDB's API describes a single interval, so the <i>recovery window</i> is the newest interval without a gap;
+ * recovery points before a gap can still be restored.
  *
- * @param earliestMillis epoch milliseconds, a whole second
- * @param latestMillis the same; before {@code earliestMillis} when there is none yet
- * @param layout which hashes the groups owned that have said so; null when none has
+ * @param firstMillis the first recovery point that all groups have archived, epoch milliseconds, a whole second
+ * @param lastMillis the last one; before {@code firstMillis} when there is none yet
+ * @param gaps of all groups, in any order
+ * @param layout which hashes the groups owned that have reported this; null when none has
+ * @param ends as in {@link Archive}, for every recovery point up to the last
  */
-public record RestorableTimes(long earliestMillis, long latestMillis, GroupLayout layout) {
-    /** Of a table that cannot be restored to any moment. */
-    public static final RestorableTimes NONE = new RestorableTimes(0, -1, null);
+public record RestorableTimes(
+        long firstMillis, long lastMillis, List<ArchiveGap> gaps, GroupLayout layout, List<Position> ends) {
+    /** Of a table that has no recovery point. */
+    public static final RestorableTimes NONE = between(0, -1);
 
     private static final long SECOND_MILLIS = 1_000;
+
+    /** Every second of an interval. */
+    static RestorableTimes between(long firstMillis, long lastMillis) {
+        return new RestorableTimes(firstMillis, lastMillis, List.of(), null, List.of());
+    }
 
     /**
      * Asks all groups how far they are; possibly a moment old. Never blocks; fails as {@link Groups} does when a group
@@ -31,41 +46,74 @@ public record RestorableTimes(long earliestMillis, long latestMillis, GroupLayou
         if (archive == null) {
             return CompletableFuture.completedFuture(NONE);
         }
-        long oldest = table.continuousBackups().earliestMillis(nowMillis);
         GroupLayout layout = groups.layout();
-        CompletionStage<RestorableTimes> all =
-                CompletableFuture.completedFuture(new RestorableTimes(wholeSecondFrom(oldest), Long.MAX_VALUE, layout));
+        CompletionStage<RestorableTimes> all = CompletableFuture.completedFuture(
+                new RestorableTimes(oldestMillis(table, nowMillis), Long.MAX_VALUE, List.of(), layout, List.of()));
         for (int group = 0; group < layout.count(); group++) {
             all = all.thenCombine(
                     groups.read(group, new Read.GetArchives(table.number()), false),
-                    (times, reply) -> times.and(in(reply, archive)));
+                    (times, reply) ->
+                            times.and(reply instanceof ReadReply.ArchivesAre known ? known.find(archive) : null));
         }
         return all;
     }
 
-    private static RestorableTimes in(ReadReply reply, String archive) {
-        ArchiveProgress progress = reply instanceof ReadReply.ArchivesAre known ? known.find(archive) : null;
-        return progress == null || progress.firstMillis() == 0
-                ? NONE
-                : new RestorableTimes(progress.firstMillis(), progress.lastMillis(), null);
+    /** The first whole second of the table's recovery period. */
+    public static long oldestMillis(Table table, long nowMillis) {
+        return Math.ceilDiv(table.continuousBackups().earliestMillis(nowMillis), SECOND_MILLIS) * SECOND_MILLIS;
     }
 
-    private static long wholeSecondFrom(long millis) {
-        return (millis + SECOND_MILLIS - 1) / SECOND_MILLIS * SECOND_MILLIS;
-    }
-
-    private RestorableTimes and(RestorableTimes other) {
+    /** Adds the next group; null if it has recorded no progress. */
+    private RestorableTimes and(ArchiveProgress group) {
+        if (group == null || group.firstMillis() == 0) {
+            return new RestorableTimes(firstMillis, -1, gaps, layout, List.of());
+        }
         return new RestorableTimes(
-                Math.max(earliestMillis, other.earliestMillis), Math.min(latestMillis, other.latestMillis), layout);
+                Math.max(firstMillis, group.firstMillis()),
+                Math.min(lastMillis, group.lastMillis()),
+                Stream.concat(gaps.stream(), group.gaps().stream()).toList(),
+                layout,
+                Stream.concat(ends.stream(), Stream.of(group.copied())).toList());
     }
 
-    /** Whether there is a moment to which the table can be restored. */
+    /** The start of the recovery window. */
+    public long earliestMillis() {
+        long latest = latestMillis();
+        return gaps.stream()
+                .mapToLong(ArchiveGap::untilMillis)
+                .filter(until -> until <= latest)
+                .reduce(firstMillis, Math::max);
+    }
+
+    /** The end of the recovery window; before its start when there is no recovery point. */
+    public long latestMillis() {
+        long latest = lastMillis;
+        for (ArchiveGap gap = gapBetween(latest, latest); gap != null; gap = gapBetween(latest, latest)) {
+            latest = gap.fromMillis() - SECOND_MILLIS;
+        }
+        return latest;
+    }
+
+    /** Whether there is a recovery point. */
     public boolean areKnown() {
-        return earliestMillis <= latestMillis;
+        return firstMillis <= latestMillis();
     }
 
     /** Whether the table can be restored to that second. */
     public boolean include(long millis) {
-        return earliestMillis <= millis && millis <= latestMillis;
+        return firstMillis <= millis && millis <= lastMillis && gapBetween(millis, millis) == null;
+    }
+
+    /** A gap that contains one of the seconds from {@code fromMillis} to {@code toMillis}; null if there is none. */
+    public ArchiveGap gapBetween(long fromMillis, long toMillis) {
+        return gaps.stream()
+                .filter(gap -> gap.overlaps(fromMillis, toMillis))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The table's continuous archive, with all that a reader needs to know to detect missing files. */
+    public Archive archive(String pool, Table table) {
+        return new Archive(pool, table.id(), table.continuousBackups().archive(), layout, ends);
     }
 }

@@ -5,9 +5,9 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RestoreSource;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Refused.Kind;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.placement.Groups;
@@ -126,8 +126,8 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
                     .thenCompose(times -> {
                         long moment = source.atMillis() == 0 ? times.latestMillis() : wholeSecond(source.atMillis());
                         return times.areKnown() && times.include(moment)
-                                ? begin.apply(of(present, moment, times.layout()))
-                                : refused(Kind.INVALID_RESTORE_TIME, outside(name, times));
+                                ? begin.apply(of(present, moment, times, catalogue))
+                                : refused(Kind.INVALID_RESTORE_TIME, outside(name, times, moment));
                     });
         }
         Optional<Backup> last = lastBackup(name, catalogue);
@@ -141,7 +141,9 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         long moment = last.get().atMillis();
         return source.atMillis() == 0 || wholeSecond(source.atMillis()) == moment
                 ? begin.apply(of(last.get(), tableArn(name)))
-                : refused(Kind.INVALID_RESTORE_TIME, outside(name, new RestorableTimes(moment, moment, null)));
+                : refused(
+                        Kind.INVALID_RESTORE_TIME,
+                        outside(name, RestorableTimes.between(moment, moment), source.atMillis()));
     }
 
     /** Times of restores are whole seconds; others are rounded as the service does. */
@@ -149,7 +151,11 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         return (millis + SECOND_MILLIS / 2) / SECOND_MILLIS * SECOND_MILLIS;
     }
 
-    private static String outside(String table, RestorableTimes times) {
+    private static String outside(String table, RestorableTimes times, long atMillis) {
+        ArchiveGap gap = times.gapBetween(atMillis, atMillis);
+        if (gap != null) {
+            return "Table '" + table + "': " + gap.describe();
+        }
         return times.areKnown()
                 ? "Table '" + table + "' can be restored to moments from "
                         + Instant.ofEpochMilli(times.earliestMillis()) + " to "
@@ -173,9 +179,8 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         return new Job.Restore(0, backup.archive(), backup.atMillis(), tableArn, backup.id());
     }
 
-    private Job.Restore of(Table table, long atMillis, GroupLayout layout) {
-        Archive archive = new Archive(
-                identity.pool().get(), table.id(), table.continuousBackups().archive(), layout);
+    private Job.Restore of(Table table, long atMillis, RestorableTimes times, Catalogue catalogue) {
+        Archive archive = times.archive(identity.pool().get(), table).storableIn(catalogue.poolVersion());
         return new Job.Restore(0, archive, atMillis, tableArn(table.name()), null);
     }
 

@@ -67,7 +67,7 @@ public record TableRemoval(Groups groups, Supplier<Catalogue> catalogue, LastMom
         // Who has dropped the table cannot tell any more how far it was archived: a step that broke off goes on.
         boolean isKept = backups.stream().anyMatch(backup -> backup.type() == Backup.Type.SYSTEM);
         return backedUp && hadAllItems && !isKept && table.continuousBackups().enabled()
-                ? lastMoments.keep(table)
+                ? lastMoments.keep(table, catalogue.get().poolVersion())
                 : CompletableFuture.completedFuture(backedUp);
     }
 

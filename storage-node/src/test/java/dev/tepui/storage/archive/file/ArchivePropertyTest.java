@@ -1,7 +1,10 @@
 package dev.tepui.storage.archive.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.property.Seed;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Whatever happens in groups, and wherever they are divided, their archive tells the items of every second. */
@@ -44,6 +48,57 @@ class ArchivePropertyTest {
         }
         assertThat(seconds).as("moments that were looked at").isGreaterThan(HISTORIES);
         assertThat(divided).as("groups whose items were their parents'").isGreaterThan(HISTORIES);
+    }
+
+    /** The reader returns the true items or fails, and it fails exactly in the gaps that an inspection reports. */
+    @Test
+    void shouldNeverReturnWrongItemsWhenObjectsAreMissing() {
+        int restored = 0;
+        int rejected = 0;
+        for (int history = 0; history < HISTORIES; history++) {
+            ArchivedTable table = new ArchivedTable(random);
+            for (int step = 0; step < STEPS; step++) {
+                table.step();
+            }
+            long last = table.settle();
+            long first = firstOf(table, last);
+            if (first > last) {
+                continue;
+            }
+            assertThat(gaps(table, first)).isEmpty();
+            removeSome(table);
+            List<ArchiveGap> gaps = gaps(table, first);
+            for (long second = first; second <= last; second += 1_000) {
+                long at = second;
+                if (gaps.stream().anyMatch(gap -> gap.overlaps(at, at))) {
+                    assertThatThrownBy(() -> items(table, at)).isInstanceOf(ObjectStoreException.class);
+                    rejected++;
+                } else {
+                    assertThat(items(table, at)).isEqualTo(trueItems(table, at));
+                    restored++;
+                }
+            }
+        }
+        assertThat(restored).isGreaterThan(HISTORIES);
+        assertThat(rejected).isGreaterThan(HISTORIES);
+    }
+
+    /** Removes the newest change files of one group, and a few objects of any kind. */
+    private void removeSome(ArchivedTable table) {
+        GroupDirectory directory = new GroupDirectory(
+                table.store, table.archive(), random.nextInt(table.archive().groups()));
+        directory.list().changes().stream()
+                .sorted(Comparator.comparing(ArchiveFile.Changes::upTo).reversed())
+                .limit(random.nextInt(5))
+                .forEach(directory::delete);
+        table.store.names().stream().filter(name -> random.nextInt(25) == 0).forEach(table.store::delete);
+    }
+
+    private static List<ArchiveGap> gaps(ArchivedTable table, long firstMillis) {
+        return IntStream.range(0, table.archive().groups())
+                .mapToObj(group -> ArchiveInspection.of(table.store, table.archive(), group, firstMillis))
+                .flatMap(found -> found.gaps().stream())
+                .toList();
     }
 
     /** The first second for which every group has a copy, or one from which it came. */

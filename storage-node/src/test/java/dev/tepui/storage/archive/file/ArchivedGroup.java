@@ -111,6 +111,14 @@ final class ArchivedGroup {
         leaders.getFirst().copyChanges();
     }
 
+    /** The position up to which the archive holds the group's changes. */
+    Position end() {
+        return leaders.stream()
+                .map(leader -> leader.copied)
+                .max(Position::compareTo)
+                .orElseThrow();
+    }
+
     /** Divides the group somewhere, unless transactions are prepared in it; null when it cannot be now. */
     ArchivedGroup divide(int child) {
         if (!prepared.isEmpty() || firstHash == lastHash) {

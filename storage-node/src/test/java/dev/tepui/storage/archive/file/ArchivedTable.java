@@ -29,7 +29,12 @@ final class ArchivedTable {
 
     Archive archive() {
         Archive first = ArchivedGroup.ARCHIVE;
-        return new Archive(first.pool(), first.table(), first.name(), layout);
+        return new Archive(
+                first.pool(),
+                first.table(),
+                first.name(),
+                layout,
+                groups.stream().map(ArchivedGroup::end).toList());
     }
 
     /** One of all the things that happen. */

@@ -7,7 +7,6 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.changelog.Position;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,20 +38,6 @@ class GroupFilesTest {
         List<ArchiveFile> obsolete = group(all).obsolete(group(all).copyFor(earliest, Lineage.END));
 
         assertThat(obsolete).as(what).containsExactlyElementsOf(files(gone));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "d10-20, 20,",
-        "c10_20, 10, 0",
-        "c10_20 d5-20 d20-30, 30, 2",
-        "c10_20 c20_30 d10-20 d20-30 d20-25, 30, 2",
-        "c10_20 d10-20, 30,",
-        "c10_20 d10-20 d21-30, 30,"
-    })
-    void shouldTellWhatFollowsTheNewestCopyIfAllIsThere(String files, long upTo, Integer objects) {
-        assertThat(group(files(files.replace('_', ','))).changesAfterCopy(new Position(upTo, 0)))
-                .isEqualTo(objects == null ? OptionalInt.empty() : OptionalInt.of(objects));
     }
 
     @Test

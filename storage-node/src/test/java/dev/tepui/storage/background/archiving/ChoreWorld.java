@@ -62,15 +62,20 @@ final class ChoreWorld {
     }
 
     ArchivingParts parts() {
-        return parts(store);
+        return parts(1_000);
+    }
+
+    /** With that interval between two copies of changes. */
+    ArchivingParts parts(long copyMillis) {
+        return parts(store, copyMillis);
     }
 
     /** As of a pool for which no object store is configured. */
     ArchivingParts partsWithoutStore() {
-        return parts(null);
+        return parts(null, 1_000);
     }
 
-    private ArchivingParts parts(ObjectStore storeOrNull) {
+    private ArchivingParts parts(ObjectStore storeOrNull, long copyMillis) {
         return new ArchivingParts(
                 calm,
                 new ArchivingParts.Knowledge(
@@ -82,7 +87,7 @@ final class ChoreWorld {
                 new SameThread(),
                 new ArchivingParts.Place(storeOrNull, () -> Optional.of(pool)),
                 observer(),
-                new ArchivingParts.Pace(1_000));
+                new ArchivingParts.Pace(copyMillis));
     }
 
     private ArchivingObserver observer() {

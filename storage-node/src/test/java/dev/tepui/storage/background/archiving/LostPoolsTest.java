@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.model.catalogue.Backup;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.simulation.VirtualTime;
+import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +48,8 @@ class LostPoolsTest {
         assertThat(last.type()).isEqualTo(Backup.Type.SYSTEM);
         assertThat(last.atMillis()).isEqualTo(130_000);
         assertThat(last.archive())
-                .isEqualTo(old.archive(orders, orders.continuousBackups().archive()));
+                .isEqualTo(old.archive(orders, orders.continuousBackups().archive())
+                        .endingAt(Collections.nCopies(ChoreWorld.GROUPS, Position.START)));
         assertThat(last.expiresAtMillis()).isEqualTo(time.nowMillis() + 35 * DAY_MILLIS);
     }
 

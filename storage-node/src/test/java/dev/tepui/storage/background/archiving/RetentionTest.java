@@ -40,7 +40,7 @@ class RetentionTest {
             writer.changes(Position.endOf(10 * day), Position.endOf(10 * (day + 1)), 0, List.of());
         }
         world.time.pass(DAYS * DAY_MILLIS);
-        retention = new Retention(world.parts(), writer, 0);
+        retention = new Retention(world.parts(), writer);
     }
 
     /** Day 5 began 35 days ago; ten minutes before that, a restore begins with the copy of day 4. */
@@ -77,16 +77,8 @@ class RetentionTest {
     void shouldTouchNothingWhenRecoveryIsSwitchedOff() {
         ArchivedTable before = archived();
         change(new ContinuousBackupsSpecification(false, null));
-        retention.run(before, Position.START);
+        retention.run(before);
         assertThat(days()).hasSize(DAYS);
-    }
-
-    /** The pool has another object store than before, or somebody has deleted objects there. */
-    @Test
-    void shouldWantANewCopyWhereSomethingIsMissing() {
-        assertThat(retention.run(archived(), Position.endOf(10 * DAYS + 1))).isEqualTo(Retention.UNREADABLE);
-        world.store.names().forEach(world.store::delete);
-        assertThat(retention.run(archived(), Position.START)).isEqualTo(Retention.UNREADABLE);
     }
 
     private void change(ContinuousBackupsSpecification wanted) {
@@ -95,7 +87,7 @@ class RetentionTest {
     }
 
     private void run() {
-        assertThat(retention.run(archived(), Position.endOf(10 * DAYS))).isEqualTo(1);
+        retention.run(archived());
     }
 
     private ArchivedTable archived() {

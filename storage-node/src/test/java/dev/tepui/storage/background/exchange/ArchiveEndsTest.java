@@ -45,15 +45,17 @@ class ArchiveEndsTest {
         // A change takes the pool a minute.
         Job soon = export("soon", now + 30_000);
         Job later = export("later", now + 90_000);
-        assertThat(end(soon)).isEqualTo(End.AHEAD);
+        assertThat(end(soon)).isEqualTo(new End.Ahead());
 
         recover(true);
-
-        assertThat(end(soon)).isEqualTo(End.REACHED);
-        assertThat(end(later)).isEqualTo(End.AHEAD);
+        assertThat(end(soon))
+                .isInstanceOfSatisfying(
+                        End.Reached.class,
+                        reached -> assertThat(reached.archive().ends()).hasSize(pool.count()));
+        assertThat(end(later)).isEqualTo(new End.Ahead());
         recover(false);
-        assertThat(end(later)).isEqualTo(End.LOST);
-        assertThat(end(soon)).isEqualTo(End.REACHED);
+        assertThat(end(later)).isEqualTo(new End.Lost());
+        assertThat(end(soon)).isInstanceOf(End.Reached.class);
     }
 
     private void recover(boolean wanted) {

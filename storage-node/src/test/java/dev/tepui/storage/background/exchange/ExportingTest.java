@@ -90,7 +90,7 @@ class ExportingTest {
 
     private ObjectStores stores;
     private Exporting exporting;
-    private ArchiveEnds.End end = ArchiveEnds.End.REACHED;
+    private ArchiveEnds.End end = new ArchiveEnds.End.Reached(ARCHIVE);
 
     @BeforeEach
     void open() {
@@ -148,13 +148,24 @@ class ExportingTest {
         assertThat(itemsOf(lines(exported("{\"S3Bucket\":\"mine\"", 0, 4_000)))).isEqualTo(items);
     }
 
+    @Test
+    void shouldFailWhenAGroupsFilesDoNotReachItsEnd() {
+        archive(1_000, 2_000);
+        end = new ArchiveEnds.End.Reached(ARCHIVE.endingAt(Collections.nCopies(GROUPS, Position.endOf(1L << 40))));
+        Job job = export("{\"S3Bucket\":\"mine\",\"TableArn\":\"" + ARN + "\"}", 0, 9_000);
+
+        assertThatThrownBy(() -> exporting.run(job, 0))
+                .isInstanceOf(ObjectStoreException.class)
+                .hasMessageContaining("are missing");
+    }
+
     /** What is not known to be complete is not given out as such. */
     @Test
     void shouldExportNothingWhenTheArchiveHasEndedTooEarly() {
         Job job = export("{\"S3Bucket\":\"mine\",\"TableArn\":\"" + ARN + "\"}", 0, 2_000);
-        end = ArchiveEnds.End.AHEAD;
+        end = new ArchiveEnds.End.Ahead();
         assertThat(exporting.isReady(job, 0)).isFalse();
-        end = ArchiveEnds.End.LOST;
+        end = new ArchiveEnds.End.Lost();
         assertThat(exporting.isReady(job, 0)).isTrue();
         assertThatThrownBy(() -> exporting.run(job, 0))
                 .isInstanceOf(JobFailedException.class)

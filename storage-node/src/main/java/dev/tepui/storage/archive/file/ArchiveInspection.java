@@ -1,0 +1,90 @@
+package dev.tepui.storage.archive.file;
+
+import dev.tepui.storage.archive.objectstore.ObjectStore;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.model.catalogue.Archive;
+import dev.tepui.storage.model.changelog.ArchiveGap;
+import dev.tepui.storage.model.encoding.KeyCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What the object store holds of one group's items, judged by listings and by the manifests of full copies. It follows
+ * the same files as {@link ArchiveReader}, but does not read items or changes.
+ *
+ * @param gaps the recovery points that cannot be restored, in ascending order
+ * @param changeFiles how many change files follow the newest full copy; empty if the group needs a new full copy,
+ *     because it has none of its own or the latest recovery point cannot be restored
+ */
+public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles) {
+    private static final long SECOND_MILLIS = 1_000;
+
+    /** Bounds the group's state. The oldest gaps are merged, together with the recovery points between them. */
+    private static final int GAPS_MAX = 16;
+
+    /**
+     * Inspects a group's part; blocks.
+     *
+     * @param archive with the ends of the group and of the groups that it was split from, read before this call
+     * @param firstMillis the first recovery point of interest, a whole second
+     */
+    public static ArchiveInspection of(ObjectStore store, Archive archive, int group, long firstMillis) {
+        Lineage lineage = new Lineage(store, archive);
+        NavigableSet<Long> starts = starts(lineage, archive.layout().ancestry(group), firstMillis);
+        List<ArchiveGap> gaps = new ArrayList<>();
+        OptionalInt changeFiles = OptionalInt.empty();
+        for (long start : starts) {
+            long until = Objects.requireNonNullElse(starts.higher(start), ArchiveGap.OPEN);
+            List<Lineage.Stage> stages = lineage.of(group, start);
+            ChangeChain chain = ChangeChain.of(stages, archive.ends(), until - SECOND_MILLIS);
+            if (stages.isEmpty() || !hasAllItems(lineage, stages.getFirst())) {
+                add(gaps, new ArchiveGap(start, until));
+            } else if (chain.missing() != null) {
+                add(gaps, new ArchiveGap(Math.max(start, chain.completeMillis() + SECOND_MILLIS), until));
+            } else if (until == ArchiveGap.OPEN && stages.size() == 1) {
+                changeFiles = OptionalInt.of(chain.links().size());
+            }
+        }
+        return new ArchiveInspection(List.copyOf(gaps), changeFiles);
+    }
+
+    /** From each of these recovery points up to the next, restores begin with the same full copy. */
+    private static NavigableSet<Long> starts(Lineage lineage, List<Integer> ancestry, long firstMillis) {
+        NavigableSet<Long> starts = new TreeSet<>(Set.of(firstMillis));
+        for (int group : ancestry) {
+            lineage.files(group).copies().forEach(copy -> starts.add(Math.max(firstMillis, copy.firstMillis())));
+            if (lineage.files(group).copyFor(firstMillis, Lineage.END) != null && group == ancestry.getFirst()) {
+                // No restore goes back to a parent's files.
+                break;
+            }
+        }
+        return starts;
+    }
+
+    private static boolean hasAllItems(Lineage lineage, Lineage.Stage first) {
+        try {
+            return new CopiedItems(lineage.directory(first.group()), first.copy(), KeyCodec.hashes(0, 0))
+                    .areAllAmong(first.files());
+        } catch (ObjectStoreException failure) {
+            if (failure.kind() != ObjectStoreException.Kind.DAMAGED) {
+                throw failure;
+            }
+            // The manifest is unreadable, so a restore fails as well.
+            return false;
+        }
+    }
+
+    private static void add(List<ArchiveGap> gaps, ArchiveGap gap) {
+        boolean adjoins = !gaps.isEmpty() && gaps.getLast().untilMillis() == gap.fromMillis();
+        gaps.add(adjoins ? new ArchiveGap(gaps.removeLast().fromMillis(), gap.untilMillis()) : gap);
+        if (gaps.size() > GAPS_MAX) {
+            gaps.addFirst(new ArchiveGap(
+                    gaps.removeFirst().fromMillis(), gaps.removeFirst().untilMillis()));
+        }
+    }
+}
