@@ -29,11 +29,14 @@ interface Kernel {
     /** How often what a dimension adds to a sum is rounded, at most. */
     int roundings(int dimensions);
 
-    /** The fastest one of this JVM. */
+    /** Returns the fastest kernel for this CPU and JVM. */
     static Kernel fastest() {
-        if (ModuleLayer.boot().findModule("jdk.incubator.vector").isEmpty()) {
-            return new PlainKernel();
-        }
+        boolean hasVectorApi = ModuleLayer.boot().findModule("jdk.incubator.vector").isPresent();
+        return hasVectorApi && VectorCapabilities.ofThisJvm().hasFastVectors() ? wide() : new PlainKernel();
+    }
+
+    /** Returns the SIMD kernel, which requires the module {@code jdk.incubator.vector}. */
+    static Kernel wide() {
         try {
             // By its name: it is compiled by itself, see the module's pom.xml.
             return (Kernel) Class.forName(Kernel.class.getPackageName() + ".WideKernel")

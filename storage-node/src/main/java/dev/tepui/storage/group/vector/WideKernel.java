@@ -8,7 +8,7 @@ import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorShape;
 import jdk.incubator.vector.VectorSpecies;
 
-/** With the processor's vector instructions. Made by {@link Kernel#fastest} alone, where the JVM has the module. */
+/** With the processor's vector instructions. Made by {@link Kernel#wide} alone, where the JVM has the module. */
 final class WideKernel implements Kernel {
     private static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;
     private static final int LANES = SPECIES.length();

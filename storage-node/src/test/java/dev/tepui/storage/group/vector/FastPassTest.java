@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Independent
 class FastPassTest {
     private static final int COUNT = 40;
-    private static final Kernel[] KERNELS = {Kernel.fastest(), new PlainKernel()};
+    private static final Kernel[] KERNELS = {Kernel.wide(), new PlainKernel()};
 
     private final RandomGenerator random = Seed.random(FastPassTest.class);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 @Independent
 class RoundedPassTest {
-    private static final Kernel[] KERNELS = {Kernel.fastest(), new PlainKernel()};
+    private static final Kernel[] KERNELS = {Kernel.wide(), new PlainKernel()};
     private static final int[] DIMENSIONS = {1, 2, 3, 31, 32, 33, 64, 100, 767, 4_096};
 
     private final RandomGenerator random = Seed.random(RoundedPassTest.class);
