@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.ListTagsOfResourceResponse;
+import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.Tag;
 
@@ -68,14 +68,15 @@ class TagsTest {
     @Test
     void shouldRefuseATableThatIsNotThere() {
         String other = arn.replaceFirst(":table/.*", ":table/no-such-table");
+        String message = "Requested resource not found: ResourceArn: " + other + " not found";
 
-        assertIsDenied(() -> client.listTagsOfResource(request -> request.resourceArn(other)));
-        assertIsDenied(
-                () -> client.tagResource(request -> request.resourceArn(other).tags(tag("a", "b"))));
-    }
-
-    /** The SDK has no class for it. */
-    private static void assertIsDenied(ThrowingCallable call) {
-        assertThat(Refusal.of(call).exception().awsErrorDetails().errorCode()).isEqualTo("AccessDeniedException");
+        Refusal.of(() -> client.listTagsOfResource(request -> request.resourceArn(other)))
+                .is(ResourceNotFoundException.class, message);
+        Refusal.of(() ->
+                        client.tagResource(request -> request.resourceArn(other).tags(tag("a", "b"))))
+                .is(ResourceNotFoundException.class, message);
+        Refusal.of(() -> client.untagResource(
+                        request -> request.resourceArn(other).tagKeys("a")))
+                .is(ResourceNotFoundException.class, message);
     }
 }

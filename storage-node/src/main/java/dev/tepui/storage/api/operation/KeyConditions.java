@@ -42,9 +42,9 @@ record KeyConditions(KeyClauses clauses) {
      */
     IndexAccess index(TableAccess table, String name) {
         table.checkHasOrder(name, "Query");
-        if (!table.hasIndex(name)) {
+        if (!table.hasIndex(name) && !table.placedIndexesByName().containsKey(name)) {
             try {
-                clauses.check(table.index(null).keys());
+                clauses.checkForUnknownIndex(table.index(null).keys());
             } catch (ExpressionException refused) {
                 throw new TableLookup.OutdatedException(ApiError.validation(refused.getMessage()));
             }

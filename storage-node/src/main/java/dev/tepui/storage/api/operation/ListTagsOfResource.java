@@ -28,7 +28,7 @@ final class ListTagsOfResource implements Operation {
         String after = lastKey(call.request().string("NextToken"));
         return tables.findLatest(call, name).thenApply(table -> {
             if (table == null) {
-                throw ApiError.accessDenied(call.caller().principal().arn(), "dynamodb:ListTagsOfResource", arn, "");
+                throw ApiError.resourceArnNotFound(arn);
             }
             List<Tag> rest = table.definition().options().tags().stream()
                     .filter(tag -> tag.key().compareTo(after) > 0)

@@ -30,7 +30,7 @@ final class TagResource implements Operation {
         TableChange change = TableChange.ofTags(tags, List.of());
         return tables.findForChange(call, name).thenCompose(table -> {
             if (table == null) {
-                throw ApiError.accessDenied(call.caller().principal().arn(), "dynamodb:TagResource", arn, "");
+                throw ApiError.resourceArnNotFound(arn);
             }
             UpdateTable.checkPossible(table, change);
             return provisioning.update(table, change, call.attempt("change")).thenApply(changed -> out -> {});

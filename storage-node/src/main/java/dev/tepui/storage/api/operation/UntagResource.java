@@ -28,7 +28,7 @@ final class UntagResource implements Operation {
         TableChange change = TableChange.ofTags(List.of(), keys);
         return tables.findForChange(call, name).thenCompose(table -> {
             if (table == null) {
-                throw ApiError.accessDenied(call.caller().principal().arn(), "dynamodb:UntagResource", arn, "");
+                throw ApiError.resourceArnNotFound(arn);
             }
             UpdateTable.checkPossible(table, change);
             return provisioning.update(table, change, call.attempt("change")).thenApply(changed -> out -> {});

@@ -52,6 +52,7 @@ final class UpdateTable implements Operation {
             }
             TableChange change = wanted.keepingTypesOf(table.definition());
             checkPossible(table, change);
+            AttributeRedefinition.check(table.definition(), wanted);
             return provisioning
                     .update(table, change, call.attempt("change"))
                     .thenCompose(changed -> answer(table, changed));

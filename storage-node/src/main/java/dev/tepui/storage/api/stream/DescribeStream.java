@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -62,12 +61,15 @@ final class DescribeStream implements Operation {
         int most = limit == null ? PAGE_MAX : limit.intValue();
         // Its only kind asks for the children of a shard.
         Structure filter = request.structure("ShardFilter");
-        return streams.findLatest(call, arn).thenCompose(found -> {
+        if (filter != null && !filter.has("ShardId")) {
+            throw ApiError.invalidParameter("ShardFilter must specify a ShardId");
+        }
+        return streams.findLatest(call, StreamArn.of(arn)).thenCompose(found -> {
             if (found == null) {
                 throw ApiError.resourceNotFound("Requested resource not found: Stream: " + arn + " not found");
             }
             List<StreamShard> shards = streams.shards(found).stream()
-                    .filter(shard -> filter == null || Objects.equals(filter.string("ShardId"), shard.parentId()))
+                    .filter(shard -> filter == null || filter.string("ShardId").equals(shard.parentId()))
                     .filter(shard -> after == null || shard.id().compareTo(after) > 0)
                     .toList();
             return kept(found, shards).thenApply(rest -> {

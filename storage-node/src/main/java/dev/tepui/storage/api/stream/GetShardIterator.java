@@ -34,7 +34,7 @@ final class GetShardIterator implements Operation {
         String type = request.string("ShardIteratorType");
         Position number = number(type, request.string("SequenceNumber"));
         String shardId = request.string("ShardId");
-        return streams.find(call, request.string("StreamArn")).thenCompose(found -> {
+        return streams.find(call, StreamArn.of(request.string("StreamArn"))).thenCompose(found -> {
             if (found == null) {
                 throw ApiError.resourceNotFound("Stream does not exist");
             }
@@ -83,7 +83,7 @@ final class GetShardIterator implements Operation {
     }
 
     private static ApiError shardNotFound() {
-        return ApiError.resourceNotFound("Shard does not exist");
+        return ApiError.resourceNotFound("Requested resource not found: Shard does not exist");
     }
 
     /** The position after which reading begins. */

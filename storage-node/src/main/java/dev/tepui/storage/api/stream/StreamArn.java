@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.stream;
 
+import dev.tepui.storage.wire.error.ApiError;
+
 /**
  * The name of a stream. Region and account of an ARN that a client sends are not looked at, as those of tables are not.
  *
@@ -18,6 +20,15 @@ record StreamArn(String table, String label) implements Comparable<StreamArn> {
                 && path[0].equals("table")
                 && path[2].equals("stream");
         return valid ? new StreamArn(path[1], path[3]) : null;
+    }
+
+    /** Parses the StreamArn of a request, and rejects a value that is not the ARN of a stream. */
+    static StreamArn of(String arn) {
+        StreamArn parsed = parse(arn);
+        if (parsed == null) {
+            throw ApiError.validation("Invalid StreamArn");
+        }
+        return parsed;
     }
 
     /** By table, then by the moment at which they began. */

@@ -45,12 +45,6 @@ record StreamLookup(Tables tables, Groups groups, String region, Retention reten
     record Kept(Captures captures, Capture capture, long appliedIndex) {}
 
     /** A stream by its name; null when there is none. */
-    CompletionStage<Found> find(Call call, String name) {
-        StreamArn arn = StreamArn.parse(name);
-        return arn == null ? CompletableFuture.completedFuture(null) : find(call, arn);
-    }
-
-    /** A stream by its name; null when there is none. */
     CompletionStage<Found> find(Call call, StreamArn arn) {
         Found known = in(tables.current(), arn);
         CompletionStage<Found> found = known != null
@@ -74,8 +68,8 @@ record StreamLookup(Tables tables, Groups groups, String region, Retention reten
     }
 
     /** The same, by what the whole pool knows now: also which groups have been divided. */
-    CompletionStage<Found> findLatest(Call call, String name) {
-        return tables.latest().thenCompose(latest -> find(call, name));
+    CompletionStage<Found> findLatest(Call call, StreamArn arn) {
+        return tables.latest().thenCompose(latest -> find(call, arn));
     }
 
     /** The shards of a stream whose records may be there, in the order of their names, as far as this node knows. */

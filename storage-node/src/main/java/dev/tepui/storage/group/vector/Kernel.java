@@ -31,7 +31,8 @@ interface Kernel {
 
     /** Returns the fastest kernel for this CPU and JVM. */
     static Kernel fastest() {
-        boolean hasVectorApi = ModuleLayer.boot().findModule("jdk.incubator.vector").isPresent();
+        boolean hasVectorApi =
+                ModuleLayer.boot().findModule("jdk.incubator.vector").isPresent();
         return hasVectorApi && VectorCapabilities.ofThisJvm().hasFastVectors() ? wide() : new PlainKernel();
     }
 

@@ -59,7 +59,26 @@ public final class KeyClauses {
      *
      * @throws ExpressionException with DynamoDB's text
      */
-    public void check(Keys keys) {
+    private void check(Keys keys) {
+        checkClauses(keys);
+        checkCount(keys);
+    }
+
+    /**
+     * Runs the checks that DynamoDB reports before an unknown index. An index can have two key attributes even if its
+     * table has one, so two conditions are never too many here.
+     *
+     * @param table the keys of the table
+     * @throws ExpressionException with DynamoDB's message
+     */
+    public void checkForUnknownIndex(Keys table) {
+        checkClauses(table);
+        if (clauses.size() > 2) {
+            checkCount(table);
+        }
+    }
+
+    private void checkClauses(Keys keys) {
         for (Single clause : clauses) {
             KeyAttribute key = clause.condition() == null ? null : keys.find(clause.attribute());
             if (key != null) {
@@ -71,6 +90,9 @@ public final class KeyClauses {
             throw new ExpressionException(
                     "Invalid " + PARAMETER + ": " + PARAMETER + "s must only contain one condition per key");
         }
+    }
+
+    private void checkCount(Keys keys) {
         int attributes = keys.partition().size() + keys.sort().size();
         if (clauses.size() > attributes) {
             throw new ExpressionException("The number of query conditions (" + clauses.size()

@@ -30,7 +30,7 @@ record OperandRules(Problems problems) {
         distinct(operator, compare.left(), List.of(compare.right()));
         boolean takesAll = compare.operator() == Condition.Comparator.EQUAL
                 || compare.operator() == Condition.Comparator.NOT_EQUAL;
-        if (!takesAll || problems.isAboutKeys()) {
+        if (!takesAll) {
             type(operator, compare.left(), ORDERED);
             type(operator, compare.right(), ORDERED);
         }

@@ -16,11 +16,6 @@ final class Problems {
         this.parameter = parameter;
     }
 
-    /** Whether values that no key can have are wrong for every operator. */
-    boolean isAboutKeys() {
-        return parameter.equals("KeyConditionExpression");
-    }
-
     /** A word that cannot stand where it does; of several problems with one word the first one counts. */
     void word(Token at, String text) {
         if (at.start() < wordPosition) {

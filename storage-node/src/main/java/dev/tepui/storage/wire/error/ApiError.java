@@ -266,6 +266,11 @@ public final class ApiError extends RuntimeException {
         return new ApiError(Type.RESOURCE_NOT_FOUND, "Requested resource not found: Table: " + table + " not found");
     }
 
+    /** A tagging operation on a table that does not exist. */
+    public static ApiError resourceArnNotFound(String arn) {
+        return resourceNotFound("Requested resource not found: ResourceArn: " + arn + " not found");
+    }
+
     /** An operation on backups of a table that is not there. */
     public static ApiError backupTableNotFound(String table) {
         return new ApiError(Type.TABLE_NOT_FOUND, "Table not found: " + table);

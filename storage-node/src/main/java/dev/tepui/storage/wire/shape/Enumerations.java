@@ -9,6 +9,7 @@ final class Enumerations {
             "Select", List.of("SPECIFIC_ATTRIBUTES", "COUNT", "ALL_ATTRIBUTES", "ALL_PROJECTED_ATTRIBUTES"),
             "ReturnValue", List.of("ALL_NEW", "UPDATED_OLD", "ALL_OLD", "NONE", "UPDATED_NEW"),
             "ConditionalOperator", List.of("OR", "AND"),
+            "ScalarAttributeType", List.of("B", "N", "S"),
             "VectorDistanceFunction", List.of("DOT_PRODUCT", "COSINE", "EUCLIDEAN"));
 
     /** Those that the newer reader tells without value and member. */

@@ -22,6 +22,10 @@ final class Refusal {
     /** What the newer reader looks at when it has read other parameters. */
     private static final Set<String> LATER = Set.of("Select", "ConditionalOperator");
 
+    /** The requests whose missing TableName is reported alone, before any other error. */
+    private static final Set<String> TABLE_OPERATIONS =
+            Set.of("CreateTableInput", "DeleteTableInput", "DescribeTableInput", "UpdateTableInput");
+
     private final Structure request;
     private final UnaryOperator<String> json;
     private final ReadingOrder order;
@@ -35,6 +39,9 @@ final class Refusal {
 
     /** Throws what the service would tell of {@code found}, if it would at this point. */
     void refuse(List<Violation> found) {
+        if (TABLE_OPERATIONS.contains(request.shape().name()) && !request.has(ReadingOrder.TABLE)) {
+            throw ApiError.validation("The parameter 'TableName' is required but was not present in the request");
+        }
         boolean newer = order.hasNewerReader()
                 && !request.isLeftToOlderReader()
                 && found.stream().noneMatch(violation -> violation.kind() == Kind.MISSING);

@@ -291,7 +291,7 @@ class RefusalTest {
     void shouldBoundWhatItTells() {
         String statements = "{},".repeat(1_000_000) + "{}";
 
-        assertThat(refusal("UpdateTable", "{'AttributeDefinitions':[" + statements + "]}"))
+        assertThat(refusal("UpdateTable", "{'TableName':'orders','AttributeDefinitions':[" + statements + "]}"))
                 .startsWith(
                         "100 validation errors detected: Value null at 'attributeDefinitions.1.member.attributeName'")
                 .hasSizeLessThan(20_000);
