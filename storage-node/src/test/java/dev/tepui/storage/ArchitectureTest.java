@@ -1,9 +1,11 @@
 package dev.tepui.storage;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -52,6 +54,9 @@ class ArchitectureTest {
             Set.of("model", "task", "wire", "group", "pool", "archive"),
             "node",
             Set.of("model", "task", "wire", "group", "pool", "archive", "background", "api"));
+
+    private static final Set<String> WALL_CLOCK =
+            Set.of("java.lang.System.currentTimeMillis()", "java.time.Instant.now()");
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -189,6 +194,29 @@ class ArchitectureTest {
         check(noClasses().that().resideInAnyPackage(PURE).should().callMethod(UUID.class, "randomUUID"));
         check(noClasses().that().resideInAnyPackage(PURE).should().callMethod(System.class, "currentTimeMillis"));
         check(noClasses().that().resideInAnyPackage(PURE).should().callMethod(System.class, "nanoTime"));
+    }
+
+    /** A member's own clock may be wrong. These classes delete by age, or store the times that ages count from. */
+    @Test
+    void shouldUseThePoolsClockWhereAgeDeletesData() {
+        check(noClasses()
+                .that(resideInAnyPackage(
+                        BASE + ".api",
+                        BASE + ".api.stream",
+                        BASE + ".background",
+                        BASE + ".background.archiving",
+                        BASE + ".background.job",
+                        BASE + ".background.maintenance",
+                        BASE + ".background.sink",
+                        BASE + ".pool.catalogue",
+                        BASE + ".pool.placement",
+                        BASE + ".pool.transaction",
+                        BASE + ".group.store..",
+                        BASE + ".archive.objectstore.directory"))
+                .should()
+                .accessTargetWhere(describe(
+                        "reads the wall clock",
+                        access -> WALL_CLOCK.contains(access.getTarget().getFullName()))));
     }
 
     @Test

@@ -144,22 +144,22 @@ public final class Api {
                 conflicts,
                 parts.scheduler(),
                 UUID::randomUUID,
-                pool.clock()::millis,
+                pool.clock()::estimateMillis,
                 pool.placements()::poolVersion));
         Map<String, Operation> others = new TreeMap<>(StreamOperations.of(
                 pool.tables(),
                 pool.router(),
                 settings.region(),
-                System::currentTimeMillis,
+                pool.clock()::timestampMillis,
                 settings.streamRetentionMillis()));
         Backups backups = pool.backups(parts.objectStores().ofPool() != null);
         others.putAll(BackupOperations.of(pool.tables(), backups, parts.provisioning(), settings.encryption()));
         others.putAll(ExchangeOperations.of(model, pool.tables(), backups, settings.region()));
         others.putAll(GlobalTableOperations.of(pool.tables(), settings.region()));
-        others.putAll(PolicyOperations.of(pool.tables(), parts.provisioning(), System::currentTimeMillis));
+        others.putAll(PolicyOperations.of(pool.tables(), parts.provisioning(), pool.clock()::timestampMillis));
         ScalableTargets targets = new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion);
         others.putAll(ScalingOperations.of(
-                targets, parts.provisioning(), settings.region(), System::currentTimeMillis, UUID::randomUUID));
+                targets, parts.provisioning(), settings.region(), pool.clock()::timestampMillis, UUID::randomUUID));
         return new Operations(
                 model,
                 new Operations.Environment(
@@ -170,7 +170,7 @@ public final class Api {
                         parts.provisioning(),
                         settings.encryption(),
                         settings.collectionMaxBytes(),
-                        System::currentTimeMillis,
+                        pool.clock()::timestampMillis,
                         pool.placements()::poolVersion,
                         pool.capacities(),
                         parts.link()),

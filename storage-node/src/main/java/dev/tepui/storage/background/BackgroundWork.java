@@ -53,6 +53,7 @@ import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
@@ -131,19 +132,21 @@ public final class BackgroundWork implements AutoCloseable {
         tableWork = new TableWork(
                 List.of(
                         new TableRemoval(
-                                groups, tables::current, new LastMoments(groups, pool::poolId, pool.clock()::millis)),
+                                groups,
+                                tables::current,
+                                new LastMoments(groups, pool::poolId, pool.clock()::estimateMillis)),
                         new ConsumerSettling(groups),
                         new IndexFinishing(groups),
                         new TimeToLiveSettling(groups),
                         new StampsEnding(groups),
-                        new StreamForgetting(groups, System::currentTimeMillis, streamRetentionMillis)),
+                        new StreamForgetting(groups, pool.clock()::millisOrZero, streamRetentionMillis)),
                 tables::current,
                 () -> pool.leads(Replica.CATALOGUE),
                 scheduler);
         trimming = new ChangeTrimming(
                 new ChangeTrimming.Parts(groups, tables::current, pool::leads, scheduler),
                 new ChangeTrimming.Retention(
-                        System::currentTimeMillis,
+                        pool.clock()::millisOrZero,
                         streamRetentionMillis,
                         Math.clamp(streamRetentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
         regions = new RegionWork(pool, scheduler, executor, parts.regions());
@@ -187,10 +190,18 @@ public final class BackgroundWork implements AutoCloseable {
                 parts.expired()));
         tableScaling = tableScaling(pool, scheduler);
         vectorLoading = new VectorLoading(pool.vectors(), scheduler);
-        jobs = new Jobs(
-                new Jobs.Parts(groups, tables::current, pool::leads, System::currentTimeMillis, scheduler),
-                works(parts));
+        jobs = jobs(parts);
         archiveWork = archiveWork(parts, limits);
+    }
+
+    /** Job records are deleted by age, so jobs wait until the pool's time is known. */
+    private static Jobs jobs(Parts parts) {
+        PoolMember pool = parts.pool();
+        IntPredicate leads = group -> pool.leads(group) && pool.clock().millis().isPresent();
+        return new Jobs(
+                new Jobs.Parts(
+                        pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.scheduler()),
+                works(parts));
     }
 
     private static TableScaling tableScaling(PoolMember pool, Scheduler scheduler) {
@@ -199,7 +210,7 @@ public final class BackgroundWork implements AutoCloseable {
                 new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion),
                 pool.consumption(),
                 () -> pool.leads(Replica.CATALOGUE),
-                () -> pool.clock().millis().orElseGet(System::currentTimeMillis),
+                pool.clock()::timestampMillis,
                 UUID::randomUUID,
                 scheduler));
     }

@@ -203,7 +203,7 @@ public final class Node implements AutoCloseable {
         return new Sinks(
                 closing.add(new HttpPoster(vertx)),
                 configuration.region(),
-                System::currentTimeMillis,
+                pool.clock()::millisOrZero,
                 new SecureRandom(),
                 deliveryMetrics);
     }
@@ -332,7 +332,7 @@ public final class Node implements AutoCloseable {
                 pool.router()::count,
                 pool::leads,
                 pool.locals()::read,
-                System::currentTimeMillis)));
+                pool.clock()::timestampMillis)));
         metrics.register(new CertificateMetrics(this::tlsState, System::currentTimeMillis));
         metrics.register(new TaskMetrics(scheduler::taskHealth));
         ProcessMetrics.register(metrics);

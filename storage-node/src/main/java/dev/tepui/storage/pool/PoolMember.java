@@ -293,9 +293,8 @@ public final class PoolMember implements AutoCloseable {
         return tables;
     }
 
-    /** The time by most clocks, or by this node's own as long as that is all there is. */
     private long epochMillis() {
-        return clock.millis().orElseGet(System::currentTimeMillis);
+        return clock.timestampMillis();
     }
 
     /** The pool's identifier; throws {@link Groups.UnavailableException} until this node is in a pool. */

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Forgets changes that have been delivered to everybody and are older than any stream shows, in the groups whose
@@ -35,7 +36,7 @@ public final class ChangeTrimming {
     /**
      * How long changes are kept.
      *
-     * @param epochMillis the time
+     * @param epochMillis the pool's time; 0 while it is unknown
      * @param retentionMillis how old a change may become
      * @param periodMillis how often old ones are looked for
      */
@@ -49,7 +50,8 @@ public final class ChangeTrimming {
     public ChangeTrimming(Parts parts, Retention retention) {
         this.parts = parts;
         this.retention = retention;
-        this.task = new PeriodicTask("change-log-trimming", retention.periodMillis(), parts.scheduler(), this::round);
+        this.task = PeriodicTask.of("change-log-trimming", retention.periodMillis(), parts.scheduler(), this::round)
+                .withLongRuns();
     }
 
     /** Looks for old changes from now on. */
@@ -62,15 +64,18 @@ public final class ChangeTrimming {
         task.close();
     }
 
-    /** One after the other: there is time, and others are in a hurry. */
-    private CompletionStage<Void> round() {
+    private void round() {
+        IntStream.range(0, parts.groups().count())
+                .filter(parts.leads())
+                .forEach(group -> task.fork("group=" + group, () -> trim(group)));
+    }
+
+    /** Trims one table at a time, to leave capacity for client requests. */
+    private CompletionStage<Void> trim(int group) {
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
         for (Table table : parts.catalogue().get().tables().values()) {
-            for (int group = 0; group < parts.groups().count(); group++) {
-                if (table.status() != Table.Status.DELETING && parts.leads().test(group)) {
-                    int of = group;
-                    all = all.thenCompose(before -> trim(table, of));
-                }
+            if (table.status() != Table.Status.DELETING) {
+                all = all.thenCompose(before -> trim(table, group));
             }
         }
         return all;

@@ -53,7 +53,7 @@ public final class RegionWork {
      * @param executor runs what takes time
      */
     public RegionWork(PoolMember pool, Scheduler scheduler, Executor executor, Outside outside) {
-        LongSupplier epochMillis = () -> pool.clock().millis().orElseGet(System::currentTimeMillis);
+        LongSupplier epochMillis = pool.clock()::timestampMillis;
         greetings = new Greetings(new Greetings.Parts(
                 outside.here(),
                 outside.link(),
@@ -86,7 +86,7 @@ public final class RegionWork {
                 pool.groups(),
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
-                epochMillis,
+                pool.clock()::millisOrZero,
                 scheduler,
                 outside.awayMillis()));
         sending = new RegionSending(new RegionSending.Parts(

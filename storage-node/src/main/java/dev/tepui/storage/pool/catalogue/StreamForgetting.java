@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  *   <li>only then the catalogue forgets them.
  * </ol>
  *
- * @param epochMillis the time
+ * @param epochMillis the pool's time; 0 while it is unknown
  * @param retentionMillis how long the records of a stream can be read
  */
 public record StreamForgetting(Groups groups, LongSupplier epochMillis, long retentionMillis) implements TableStep {

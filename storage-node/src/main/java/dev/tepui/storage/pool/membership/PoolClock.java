@@ -16,18 +16,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * The time, for what must not be done too early: the median of the clocks of this node's cell, one in every zone, so
- * that one wrong clock says nothing, not even this node's own.
+ * The pool's time: the median of the clocks in this member's cell, one per zone. One wrong clock out of three has no
+ * effect, even if it is this member's own.
  *
- * <p>Every clock is compared with this node's monotonic one, which no clock step touches, and the comparison is good
- * for a while after a member has fallen silent. Of an even number of clocks the lower median counts: being late does no
- * harm. Safe from any thread.
+ * <p>Each clock is compared with this member's monotonic clock, and a comparison stays valid for a while after its
+ * member becomes unreachable. With an even number of clocks there is no majority between the two middle ones. Deleting
+ * by age is unsafe both when the current time is too late and when the stored timestamp was too early, so there are two
+ * readings: {@link #millis} to decide what is old, and {@link #timestampMillis} for times that are stored. Thread-safe.
  */
 public final class PoolClock {
     /** First byte of a question, and all of it; membership's messages have 16 to 18. */
     private static final byte CLOCK = 32;
 
     private static final long ASK_MILLIS = 1_000;
+
+    /** While the time is unknown. A member that has just started should know it before it handles requests. */
+    private static final long ASK_SOON_MILLIS = 100;
 
     /** An answer that took longer says too little. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -54,13 +58,17 @@ public final class PoolClock {
     /** How much the time is ahead of this node's monotonic clock: every request asks. */
     private volatile OptionalLong ahead = OptionalLong.empty();
 
+    /** The same for {@link #estimateMillis}. */
+    private volatile OptionalLong estimateAhead = OptionalLong.empty();
+
     /** Creates the clock; {@link #start} lets it ask the others. */
     public PoolClock(Parts parts) {
         this.parts = parts;
         this.cell = parts.members().members().stream()
                 .filter(member -> member.cell() == parts.self().cell())
                 .toList();
-        this.task = PeriodicTask.of("pool-clock", ASK_MILLIS, parts.scheduler(), this::askAll);
+        this.task = PeriodicTask.of("pool-clock", ASK_MILLIS, parts.scheduler(), this::askAll)
+                .withDelay(() -> ahead.isEmpty() ? ASK_SOON_MILLIS : ASK_MILLIS);
         compareOwn();
     }
 
@@ -74,10 +82,35 @@ public final class PoolClock {
         task.close();
     }
 
-    /** Epoch milliseconds; empty while fewer than a majority of the clocks are known. */
+    /**
+     * Epoch milliseconds, never ahead of a majority of the known clocks. Empty while fewer than a majority of the
+     * cell's clocks are known: just after the start, or after ten minutes of a network partition.
+     */
     public OptionalLong millis() {
-        OptionalLong known = ahead;
-        return known.isEmpty() ? known : OptionalLong.of(parts.scheduler().nowMillis() + known.getAsLong());
+        return epochMillis(ahead);
+    }
+
+    /** Like {@link #millis}, but 0 while the time is unknown, so that nothing counts as old. */
+    public long millisOrZero() {
+        return millis().orElse(0);
+    }
+
+    /**
+     * The best estimate of the time, in epoch milliseconds. While the clocks have no majority, it continues from its
+     * last value on the monotonic clock. Empty only until a majority of the clocks is known for the first time.
+     */
+    public OptionalLong estimateMillis() {
+        return epochMillis(estimateAhead);
+    }
+
+    /** Like {@link #estimateMillis}, but falls back to this member's own clock. Never use it to decide what is old. */
+    public long timestampMillis() {
+        OptionalLong estimate = estimateMillis();
+        return estimate.isPresent() ? estimate.getAsLong() : parts.epochMillis().getAsLong();
+    }
+
+    private OptionalLong epochMillis(OptionalLong offset) {
+        return offset.isEmpty() ? offset : OptionalLong.of(parts.scheduler().nowMillis() + offset.getAsLong());
     }
 
     /** How much this node's own clock is ahead of the time; empty as above. */
@@ -86,13 +119,21 @@ public final class PoolClock {
         return now.isEmpty() ? now : OptionalLong.of(parts.epochMillis().getAsLong() - now.getAsLong());
     }
 
-    private OptionalLong median(long now) {
+    private synchronized void update(long now) {
         long[] known = comparisons.values().stream()
                 .filter(comparison -> now - comparison.atMillis() <= GOOD_FOR_MILLIS)
                 .mapToLong(Comparison::aheadMillis)
                 .sorted()
                 .toArray();
-        return known.length * 2 <= cell.size() ? OptionalLong.empty() : OptionalLong.of(known[(known.length - 1) / 2]);
+        if (known.length * 2 <= cell.size()) {
+            ahead = OptionalLong.empty();
+            return;
+        }
+        long lowerMedian = known[(known.length - 1) / 2];
+        long upperMedian = known[known.length / 2];
+        // The previous estimate breaks the tie. Without one, a timestamp that is too late is the safer error.
+        estimateAhead = OptionalLong.of(Math.clamp(estimateAhead.orElse(upperMedian), lowerMedian, upperMedian));
+        ahead = OptionalLong.of(lowerMedian);
     }
 
     /** Whether a message of another node is a question for the time. */
@@ -131,7 +172,7 @@ public final class PoolClock {
         long now = parts.scheduler().nowMillis();
         if (now - askedMillis <= TIMEOUT.toMillis()) {
             comparisons.put(member, new Comparison(epochMillis - (askedMillis + now) / 2, now));
-            ahead = median(now);
+            update(now);
         }
     }
 }

@@ -30,6 +30,7 @@ class ChangeTrimmingTest {
     private final VirtualTime time = new VirtualTime();
     private final long begin = pool.nowMillis();
     private boolean leads = true;
+    private boolean timeKnown = true;
 
     @BeforeEach
     void create() {
@@ -60,7 +61,7 @@ class ChangeTrimmingTest {
 
     /** The pool's clock stands still but for changes of tables; the worker's goes on. */
     private long nowMillis() {
-        return begin + time.nowMillis();
+        return timeKnown ? begin + time.nowMillis() : 0;
     }
 
     @Test
@@ -98,6 +99,18 @@ class ChangeTrimmingTest {
         leads = true;
         time.pass(2 * PERIOD_MILLIS);
         assertThat(changes()).isZero();
+    }
+
+    @Test
+    void shouldDeleteNothingWhileThePoolsTimeIsUnknown() {
+        timeKnown = false;
+        put(30);
+        call("UpdateTable", "{'TableName':'orders','StreamSpecification':{'StreamEnabled':false}}");
+
+        time.pass(2 * RETENTION_MILLIS);
+
+        assertThat(changes()).isEqualTo(30);
+        assertThat(table().streams().all()).hasSize(1);
     }
 
     @Test

@@ -116,6 +116,69 @@ class PoolClockTest {
     }
 
     @Test
+    void shouldKeepTimestampsRightWhenOneOfTwoRemainingClocksSteps() {
+        start(THREE);
+        time.pass(5_000);
+        network.stop("c0:8010");
+        time.pass(700_000);
+
+        for (long step : new long[] {-25 * HOUR_MILLIS, 25 * HOUR_MILLIS}) {
+            wrongBy.put("a0", step);
+            time.pass(5_000);
+
+            assertThat(timestampErrorOf("a0")).isBetween(-100L, 100L);
+            assertThat(timestampErrorOf("b0")).isBetween(-100L, 100L);
+        }
+    }
+
+    @Test
+    void shouldNeitherDeleteNorBackdateWhenItStartsWithTwoClocksThatDisagree() {
+        network.stop("c0:8010");
+        wrongBy.put("a0", -25 * HOUR_MILLIS);
+        start(THREE);
+        time.pass(5_000);
+
+        assertThat(errorOf("a0")).isNegative();
+        assertThat(timestampErrorOf("a0")).isBetween(-100L, 100L);
+    }
+
+    @Test
+    void shouldIgnoreItsOwnClockWhilePartitioned() {
+        start(THREE);
+        time.pass(5_000);
+        network.stop("b0:8010");
+        network.stop("c0:8010");
+        time.pass(700_000);
+
+        wrongBy.put("a0", 25 * HOUR_MILLIS);
+        time.pass(5_000);
+
+        assertThat(clocks.get("a0").millisOrZero()).isZero();
+        assertThat(timestampErrorOf("a0")).isBetween(-100L, 100L);
+    }
+
+    @Test
+    void shouldCountNothingAsOldAtTheStartAndLearnTheTimeQuickly() {
+        network.stop("b0:8010");
+        network.stop("c0:8010");
+        wrongBy.put("a0", 25 * HOUR_MILLIS);
+        start(THREE);
+        time.pass(10_001);
+        assertThat(clocks.get("a0").millisOrZero()).isZero();
+
+        network.restart("b0:8010");
+        network.restart("c0:8010");
+        time.pass(300);
+
+        assertThat(errorOf("a0")).isBetween(-100L, 100L);
+        assertThat(timestampErrorOf("a0")).isBetween(-100L, 100L);
+    }
+
+    private long timestampErrorOf(String host) {
+        return clocks.get(host).timestampMillis() - right();
+    }
+
+    @Test
     void shouldAskOneMemberOfEachZone() {
         wrongBy.put("a1", HOUR_MILLIS);
         wrongBy.put("b1", HOUR_MILLIS);

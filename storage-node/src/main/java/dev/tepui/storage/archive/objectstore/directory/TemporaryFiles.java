@@ -37,12 +37,14 @@ final class TemporaryFiles {
     /** Writes a file; the disk has it on return. The caller moves it away, or deletes it. */
     Path write(byte[] content) throws IOException {
         makeDirectory(directory);
-        if (!tidied.getAndSet(true)) {
-            removeOld();
-        }
+
         Path file = directory.resolve(UUID.randomUUID().toString());
         boolean whole = false;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            if (!tidied.getAndSet(true)) {
+                // The clock that set the other files' times is the file system's, which may differ from this member's.
+                removeBefore(Files.getLastModifiedTime(file).toInstant().minus(1, ChronoUnit.DAYS));
+            }
             ByteBuffer rest = ByteBuffer.wrap(content);
             while (rest.hasRemaining()) {
                 channel.write(rest);
@@ -57,8 +59,7 @@ final class TemporaryFiles {
         return file;
     }
 
-    private void removeOld() throws IOException {
-        Instant old = Instant.now().minus(1, ChronoUnit.DAYS);
+    private void removeBefore(Instant old) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 if (Files.getLastModifiedTime(file).toInstant().isBefore(old)) {

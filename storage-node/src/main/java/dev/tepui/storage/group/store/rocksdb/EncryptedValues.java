@@ -61,7 +61,7 @@ final class EncryptedValues implements EncryptedFiles {
     /** Keys without values when that was looked at last, with how much they had encrypted then. */
     private Map<KeyName, Long> unused = Map.of();
 
-    private long unusedSeconds;
+    private long unusedSequence;
 
     /** @param compaction closed by the store, which cancels it first */
     EncryptedValues(RocksStore store, RocksView.Source source, Gate gate, CompactRangeOptions compaction) {
@@ -234,11 +234,11 @@ final class EncryptedValues implements EncryptedFiles {
             }
         }
         // Whoever begins to read after this sees none of their values.
-        long nowSeconds = System.currentTimeMillis() / 1_000;
+        long sequence = store.latestSequence();
         List<KeyName> due = now.keySet().stream()
                 .filter(name -> now.get(name).equals(unused.get(name)))
                 .toList();
-        if (!due.isEmpty() && !isReadFromBefore(unusedSeconds)) {
+        if (!due.isEmpty() && !store.hasSnapshotBefore(unusedSequence)) {
             store.flush();
             for (KeyName name : due) {
                 source.values().runAlone(() -> {
@@ -249,19 +249,7 @@ final class EncryptedValues implements EncryptedFiles {
             }
         }
         unused = now;
-        unusedSeconds = nowSeconds;
-    }
-
-    private boolean isReadFromBefore(long seconds) {
-        gate.enter();
-        try {
-            long oldest = source.database().getLongProperty("rocksdb.oldest-snapshot-time");
-            return oldest != 0 && oldest <= seconds;
-        } catch (RocksDBException e) {
-            throw failed(e);
-        } finally {
-            gate.leave();
-        }
+        unusedSequence = sequence;
     }
 
     private boolean isUnused(KeyName name) {

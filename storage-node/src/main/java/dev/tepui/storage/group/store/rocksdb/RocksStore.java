@@ -300,6 +300,29 @@ public final class RocksStore implements Store {
         }
     }
 
+    /** The sequence number of the latest write. */
+    long latestSequence() {
+        gate.enter();
+        try {
+            return database.getLatestSequenceNumber();
+        } finally {
+            gate.leave();
+        }
+    }
+
+    /** Whether a snapshot is open that does not see all writes up to a sequence number. */
+    boolean hasSnapshotBefore(long sequence) {
+        gate.enter();
+        try {
+            long oldest = database.getLongProperty("rocksdb.oldest-snapshot-sequence");
+            return oldest != 0 && oldest < sequence;
+        } catch (RocksDBException e) {
+            throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
+        } finally {
+            gate.leave();
+        }
+    }
+
     /** The files, as far as they are from the time before they were encrypted. Only with a key ring. */
     public EncryptedFiles encryptedFiles() {
         return new EncryptedValues(this, new RocksView.Source(database, families, values), gate, encryptingCompaction);
