@@ -9,6 +9,22 @@ import dev.tepui.storage.wire.shape.Structure;
 
 /** Writes imports as DescribeImport and ListImports show them. */
 record ImportDescription(Exchanges exchanges) {
+    private static final String IN_PROGRESS = "IN_PROGRESS";
+
+    /**
+     * Whether clients see the import as ended. The job ends when the items are loaded, but the table is CREATING until
+     * its indexes are backfilled, and a client that has seen the end must be able to use it.
+     */
+    private boolean isOver(Job job) {
+        if (job.status() == Job.Status.RUNNING) {
+            return false;
+        }
+        Table table = exchanges.tables().current().get(exchanges.tableOf(job));
+        return table == null
+                || table.number() != job.work().table()
+                || table.status() != Table.Status.LOADING && table.status() != Table.Status.CREATING;
+    }
+
     private String tableArn(Job job) {
         return exchanges.tableArn(exchanges.tableOf(job));
     }
@@ -20,9 +36,10 @@ record ImportDescription(Exchanges exchanges) {
      */
     void write(JsonOutput out, Job job, Catalogue catalogueOrNull) {
         Structure request = exchanges.request(job);
+        boolean isOver = isOver(job);
         out.beginObject().name("ImportTableDescription").beginObject();
         out.member("ImportArn", tableArn(job) + "/import/" + job.id())
-                .member("ImportStatus", Exchanges.status(job))
+                .member("ImportStatus", isOver ? Exchanges.status(job) : IN_PROGRESS)
                 .member("TableArn", tableArn(job))
                 .member("TableId", catalogueOrNull == null ? null : tableId(job, catalogueOrNull))
                 .member("ClientToken", request.string("ClientToken"));
@@ -32,19 +49,21 @@ record ImportDescription(Exchanges exchanges) {
         String compression = request.string("InputCompressionType");
         out.member("InputCompressionType", compression == null ? "NONE" : compression);
         writeStructure(out, request, "TableCreationParameters");
-        writeTimes(out, job);
-        if (job.status() != Job.Status.RUNNING) {
+        writeTimes(out, job, isOver);
+        if (isOver) {
             out.member("ProcessedSizeBytes", job.counts().bytes());
         }
         out.member("ProcessedItemCount", job.counts().read())
                 .member("ImportedItemCount", job.counts().items());
-        Exchanges.writeFailure(out, job);
+        if (isOver || job.status() == Job.Status.RUNNING) {
+            Exchanges.writeFailure(out, job);
+        }
         out.endObject().endObject();
     }
 
-    private static void writeTimes(JsonOutput out, Job job) {
+    private static void writeTimes(JsonOutput out, Job job, boolean isOver) {
         out.name("StartTime").epochSeconds(job.beganAtMillis());
-        if (job.status() != Job.Status.RUNNING) {
+        if (isOver) {
             out.name("EndTime").epochSeconds(job.endedAtMillis());
         }
     }
@@ -63,13 +82,14 @@ record ImportDescription(Exchanges exchanges) {
     /** Writes an element of ImportSummaryList. */
     void writeSummary(JsonOutput out, Job job) {
         Structure request = exchanges.request(job);
+        boolean isOver = isOver(job);
         out.beginObject()
                 .member("ImportArn", tableArn(job) + "/import/" + job.id())
-                .member("ImportStatus", Exchanges.status(job))
+                .member("ImportStatus", isOver ? Exchanges.status(job) : IN_PROGRESS)
                 .member("TableArn", tableArn(job));
         writeStructure(out, request, "S3BucketSource");
         out.member("InputFormat", request.string("InputFormat"));
-        writeTimes(out, job);
+        writeTimes(out, job, isOver);
         out.endObject();
     }
 }
