@@ -115,7 +115,15 @@ public final class BinaryReader {
 
     /** A count as varint, then so many elements; the list belongs to the caller. */
     public <T> List<T> getList(Function<BinaryReader, T> element) {
+        return getList(Integer.MAX_VALUE, element);
+    }
+
+    /** As {@link #getList(Function)}, but throws before it reads a list of more than {@code maxCount} elements. */
+    public <T> List<T> getList(int maxCount, Function<BinaryReader, T> element) {
         int count = getLength();
+        if (count > maxCount) {
+            throw new EncodingException("a list has " + count + " elements, and the limit is " + maxCount);
+        }
         List<T> elements = new ArrayList<>(Math.min(count, CAPACITY_MAX));
         for (int i = 0; i < count; i++) {
             elements.add(element.apply(this));

@@ -8,6 +8,10 @@ public final class AttributeNames {
     /** The longest UTF-8 encoding of one {@code char}. */
     private static final int CHARACTER_MAX_BYTES = 3;
 
+    /** DynamoDB's error message for a name beyond the limit. */
+    public static final String TOO_LARGE =
+            "Attribute name is too large, must be less than " + (MAX_BYTES + 1) + " bytes";
+
     private AttributeNames() {}
 
     /** Returns DynamoDB's error message for an invalid name, or null for a valid one. */
@@ -16,7 +20,7 @@ public final class AttributeNames {
             return "Empty attribute name";
         }
         return name.length() > MAX_BYTES / CHARACTER_MAX_BYTES && ItemSize.utf8Length(name) > MAX_BYTES
-                ? "Attribute name is too large, must be less than " + (MAX_BYTES + 1) + " bytes"
+                ? TOO_LARGE
                 : null;
     }
 }

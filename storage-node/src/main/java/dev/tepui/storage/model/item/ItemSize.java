@@ -12,6 +12,9 @@ public final class ItemSize {
     /** Largest item, names and values: 400 KB. Source: DynamoDB's limits. */
     public static final int ITEM_MAX_BYTES = 400 * 1024;
 
+    /** DynamoDB's message for an item beyond {@link #ITEM_MAX_BYTES}. */
+    public static final String TOO_LARGE = "Item size has exceeded the maximum allowed size";
+
     /**
      * All items of a partition key in a table with local secondary indexes, with their entries there: 10 GB. Source:
      * DynamoDB's limits.
@@ -30,10 +33,11 @@ public final class ItemSize {
     /** Levels of maps and lists that hold each other, the item itself among them. Source: DynamoDB's limits. */
     public static final int NESTING_MAX = 32;
 
-    /** What a list or map takes, and each of its elements besides name and value. */
-    private static final int CONTAINER_BYTES = 3;
+    /** The overhead of a list or map. */
+    public static final int CONTAINER_BYTES = 3;
 
-    private static final int ELEMENT_BYTES = 1;
+    /** The overhead of each element of a list or map. */
+    public static final int ELEMENT_BYTES = 1;
 
     /** A character takes no more in UTF-8. */
     private static final int CHARACTER_MAX_BYTES = 3;

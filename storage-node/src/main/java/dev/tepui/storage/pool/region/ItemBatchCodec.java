@@ -4,6 +4,7 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.Stamp;
@@ -29,6 +30,12 @@ final class ItemBatchCodec {
 
     /** Several times what is sent: see {@code background.region.RegionConsumer}. */
     static final int CONTENT_MAX_BYTES = 16 << 20;
+
+    /** Many times what a region sends in one message. As objects, small items take thirty times their bytes. */
+    static final int ITEMS_MAX = 100_000;
+
+    /** No valid item has a longer encoding: a list of sets of one empty string takes three bytes for each one. */
+    private static final int ITEM_MAX_BYTES = 3 * ItemSize.ITEM_MAX_BYTES + 1024;
 
     private ItemBatchCodec() {}
 
@@ -81,13 +88,17 @@ final class ItemBatchCodec {
         }
         BinaryReader unpacked = new BinaryReader(content);
         ItemBatch batch =
-                new ItemBatch(unpacked.getString(), unpacked.getString(), unpacked.getList(ItemBatchCodec::item));
+                new ItemBatch(unpacked.getString(), unpacked.getString(), unpacked.getList(ITEMS_MAX, ItemBatchCodec::item));
         unpacked.expectEnd();
         return batch;
     }
 
     private static RegionalItem item(BinaryReader in) {
-        return new RegionalItem(new Bytes(in.getBytes()), in.getOptional(), stamp(in));
+        RegionalItem item = new RegionalItem(new Bytes(in.getBytes()), in.getOptional(), stamp(in));
+        if (item.item() != null && item.item().array().length > ITEM_MAX_BYTES) {
+            throw new EncodingException(ItemSize.TOO_LARGE);
+        }
+        return item;
     }
 
     private static Stamp stamp(BinaryReader in) {

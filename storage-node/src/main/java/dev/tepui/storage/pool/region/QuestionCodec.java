@@ -62,7 +62,7 @@ final class QuestionCodec {
                 : new Question.Find(
                         table,
                         tableId,
-                        in.getList(item -> new KnownItem(
+                        in.getList(ItemBatchCodec.ITEMS_MAX, item -> new KnownItem(
                                 new Bytes(item.getBytes()), StampCodec.getStamp(item), item.getBoolean())));
         in.expectEnd();
         return question;
@@ -93,7 +93,7 @@ final class QuestionCodec {
                                 .limit(Slices.COUNT)
                                 .toArray()),
                         in.getOptional())
-                : new Question.Missing(in.getList(item -> Math.toIntExact(item.getVarint())));
+                : new Question.Missing(in.getList(ItemBatchCodec.ITEMS_MAX, item -> Math.toIntExact(item.getVarint())));
         in.expectEnd();
         return answer;
     }

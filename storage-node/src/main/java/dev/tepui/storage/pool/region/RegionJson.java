@@ -1,5 +1,7 @@
 package dev.tepui.storage.pool.region;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.region.Greeting;
 import dev.tepui.storage.model.region.Greeting.Link;
@@ -13,6 +15,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -26,6 +29,9 @@ import java.util.function.Function;
  * people.
  */
 final class RegionJson {
+    /** The longest message lists the shared tables. This leaves 300 tokens each for 2,500 of them. */
+    private static final int TOKENS_MAX = 750_000;
+
     private static final String NAME = "name";
     private static final String TABLE = "table";
     private static final String TABLE_ID = "tableId";
@@ -214,9 +220,24 @@ final class RegionJson {
 
     private static <T> T read(Buffer body, Function<JsonObject, T> reading) {
         try {
+            checkTokenCount(body);
             return reading.apply(body.toJsonObject());
-        } catch (DecodeException | ClassCastException | NullPointerException garbage) {
+        } catch (IOException | DecodeException | ClassCastException | NullPointerException garbage) {
             throw new IllegalArgumentException("this is not what regions say to each other", garbage);
+        }
+    }
+
+    /** As a tree, JSON takes up to thirty times its bytes, so its tokens are counted first. */
+    private static void checkTokenCount(Buffer body) throws IOException {
+        if (body.length() <= TOKENS_MAX) {
+            return;
+        }
+        try (JsonParser parser = new JsonFactory().createParser(body.getBytes())) {
+            for (int tokens = 0; parser.nextToken() != null; tokens++) {
+                if (tokens == TOKENS_MAX) {
+                    throw new IllegalArgumentException("the message has more than " + TOKENS_MAX + " JSON tokens");
+                }
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.Stamp;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,17 @@ class ItemBatchCodecTest {
         // The header of a Zstandard frame, and of a block that is as it is.
         assertThat(ItemBatchCodec.decode(HexFormat.of().parseHex("0124" + "28b52ffd2024210100" + CONTENT)))
                 .isEqualTo(BATCH);
+    }
+
+    @Test
+    void shouldRejectASmallMessageOfTooManyOrTooLargeItems() {
+        RegionalItem deleted = BATCH.items().getLast();
+        RegionalItem large = new RegionalItem(deleted.key(), new Bytes(new byte[2 << 20]), Stamp.FIRST);
+        byte[] many = ItemBatchCodec.encode(new ItemBatch("orders", "id", Collections.nCopies(100_001, deleted)));
+        byte[] oversized = ItemBatchCodec.encode(new ItemBatch("orders", "id", List.of(large)));
+
+        assertThatThrownBy(() -> ItemBatchCodec.decode(many)).hasMessageContaining("the limit is 100000");
+        assertThatThrownBy(() -> ItemBatchCodec.decode(oversized)).hasMessageContaining("Item size has exceeded");
     }
 
     /** Whatever is missing or different: an EncodingException, never anything else. */

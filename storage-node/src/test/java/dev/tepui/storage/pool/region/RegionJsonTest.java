@@ -45,6 +45,13 @@ class RegionJsonTest {
             new Demand.Delete("orders"));
 
     @Test
+    void shouldRejectAMessageOfTooManyTokens() {
+        Buffer body = Buffer.buffer("{\"tables\":[" + "{},".repeat(400_000) + "{}]}");
+
+        assertThatThrownBy(() -> RegionJson.greeting(body)).hasMessageContaining("JSON tokens");
+    }
+
+    @Test
     void shouldGreetAsTheGoldenFile() throws IOException {
         JsonObject golden = new JsonObject(Files.readString(GOLDEN.resolve("greeting.json")));
 
