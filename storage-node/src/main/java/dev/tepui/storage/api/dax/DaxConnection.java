@@ -175,6 +175,9 @@ final class DaxConnection {
         if (message.refusal() != null) {
             throw new CborException(message.refusal().getMessage());
         }
+        if (message.bytes().length > Incoming.STRANGER_MAX_BYTES) {
+            throw new CborException("a handshake has more than " + Incoming.STRANGER_MAX_BYTES + " bytes");
+        }
         return CborReader.readAll(message.bytes());
     }
 

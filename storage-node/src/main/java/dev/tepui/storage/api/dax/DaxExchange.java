@@ -124,7 +124,7 @@ final class DaxExchange {
                         : Methods.lookup(message.method()).name();
         this.visit = authorisation.visit(operation);
         this.lists = new WantedLists(parts.names().lists());
-        this.names = new Names(this::keys, lists);
+        this.names = new Names(this::keys, lists, message.memory().parsed());
     }
 
     private KeySchema keys(String name) {
@@ -189,7 +189,9 @@ final class DaxExchange {
         if (message.refusal() != null) {
             throw message.refusal();
         }
-        List<Object> arguments = read(() -> arguments(message.method(), CborReader.readAll(message.bytes())));
+        List<Object> arguments = read(() -> arguments(
+                message.method(),
+                CborReader.readAll(message.bytes(), message.memory().parsed())));
         if (method != null) {
             return operate(caller, arguments);
         }

@@ -40,7 +40,7 @@ final class Incoming {
     private static final int REQUEST_HEAD_VALUES = 2;
 
     /** Of what anybody may send, whoever he is: to say that, which takes a token. */
-    private static final int STRANGER_MAX_BYTES = 64 * 1024;
+    static final int STRANGER_MAX_BYTES = 64 * 1024;
 
     /** What is refused is read to its end, so that the next request can be answered; but not for ever. */
     private static final int READ_MAX_BYTES = 2 * ApiServerConfig.REQUEST_MAX_BYTES;

@@ -1,7 +1,9 @@
 package dev.tepui.storage.api.http;
 
 import dev.tepui.storage.api.connection.LargeBody;
+import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.request.RequestIds;
+import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -55,9 +57,14 @@ final class AnswerSender implements AutoCloseable {
             HttpHeaders.createOptimized("x-amzn-RequestId,x-amzn-ErrorType,x-amzn-ErrorMessage,Date");
 
     private final HttpDate date;
-    private final JsonText output = new JsonText();
+    private final JsonText output = JsonText.reusable(this::growOutput);
     private final CRC32 crc = new CRC32();
     private final Compression compression = new Compression();
+
+    /** The memory of the request whose response is being written, otherwise null. */
+    private RequestMemory charged;
+
+    private long chargedBytes;
     private volatile boolean closing;
 
     /** Answers tell the time of {@code epochMillis}. */
@@ -97,6 +104,31 @@ final class AnswerSender implements AutoCloseable {
             length = compression.length();
         }
         return end(request, type, body, length);
+    }
+
+    /**
+     * Replaces the output with a response. The JSON of tiny elements is many times as large as the stored items, so the
+     * output is charged to the request while it grows.
+     *
+     * @return the bytes that have been charged
+     * @throws dev.tepui.storage.wire.error.ApiError a throttling error if there is no memory for the response
+     */
+    long writeOutput(RequestMemory memory, Operation.Answer response) {
+        output.clear();
+        charged = memory;
+        chargedBytes = 0;
+        try {
+            response.write(output);
+            return chargedBytes;
+        } finally {
+            charged = null;
+        }
+    }
+
+    private void growOutput(int bytes) {
+        if (charged != null && bytes > JsonText.KEPT_MAX_BYTES) {
+            chargedBytes += charged.takeForResponse(bytes);
+        }
     }
 
     private static ContentCoding.Wish wish(HttpServerRequest request) {

@@ -25,6 +25,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -50,6 +51,10 @@ final class ApiExchanges implements AutoCloseable {
      * Of a body that anybody may send, whoever he is: to log in, which takes a token and a policy, or for no operation.
      */
     private static final int STRANGER_MAX_BYTES = 64 * 1024;
+
+    /** The operations with large responses that change nothing, so that they can be throttled after they have run. */
+    private static final Set<String> READS =
+            Set.of("GetItem", "BatchGetItem", "TransactGetItems", "Query", "Scan", "SearchVectors", "GetRecords");
 
     private final ApiServerConfig config;
     private final Dispatcher dispatcher;
@@ -290,6 +295,9 @@ final class ApiExchanges implements AutoCloseable {
         /** Null until it has been read. */
         private Call call;
 
+        /** The part of the response that was charged while it was written. */
+        private long chargedBytes;
+
         Exchange(HttpServerRequest request, ConnectionWatch.State connection, RequestBody body, Access.Visit visit) {
             this.request = request;
             this.connection = connection;
@@ -354,12 +362,8 @@ final class ApiExchanges implements AutoCloseable {
             }
             int status = 200;
             String result = RequestObserver.OK;
-            sender.output().clear();
-            Throwable problem = failure == null ? write(answer) : failure;
-            ApiError error = problem == null ? null : Dispatcher.toError(problem, operation, requestId);
+            ApiError error = write(answer, failure == null ? null : Dispatcher.toError(failure, operation, requestId));
             if (error != null) {
-                sender.output().clear();
-                Dispatcher.write(sender.output(), error, operation);
                 if (error.throttling() != null) {
                     long pause = error.throttling().retryAfterMillis();
                     request.response().putHeader(RETRY_AFTER_MILLIS, Long.toString(pause));
@@ -373,22 +377,34 @@ final class ApiExchanges implements AutoCloseable {
             if (request.response().closed()) {
                 body.memory().release();
             } else {
-                body.memory().takeInAnyCase(sender.output().length());
+                body.memory().takeInAnyCase(Math.max(0, sender.output().length() - chargedBytes));
                 sender.sendOutput(request, requestId, status, answerType(request))
                         .onComplete(sent -> body.memory().release());
             }
+            // A large buffer now belongs to the connection alone.
+            sender.output().clear();
             long now = System.nanoTime();
             connection.operationEnds(now);
             String table = call == null ? null : call.table();
             observer.answered(operation, table, result, now - startNanos);
         }
 
-        private Throwable write(Operation.Answer answer) {
+        /** Writes the error, or the result if there is none. Returns the error that the client gets, or null. */
+        private ApiError write(Operation.Answer answer, ApiError errorOrNull) {
             try {
-                answer.write(sender.output());
-                return null;
-            } catch (RuntimeException e) {
-                return e;
+                chargedBytes = sender.writeOutput(
+                        body.memory(),
+                        errorOrNull == null ? answer : out -> Dispatcher.write(out, errorOrNull, operation));
+                return errorOrNull;
+            } catch (RuntimeException failure) {
+                ApiError error = Dispatcher.toError(failure, operation, requestId);
+                if (error.type().isThrottling() && !READS.contains(operation)) {
+                    error = ApiError.outcomeUnknown(
+                            "The request was processed, but its response cannot be sent: " + error.getMessage());
+                }
+                sender.output().clear();
+                Dispatcher.write(sender.output(), error, operation);
+                return error;
             }
         }
 

@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.http;
 
+import dev.tepui.storage.api.connection.ApiServerConfig;
+import dev.tepui.storage.model.encoding.GzipInput;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import java.io.ByteArrayInputStream;
@@ -10,7 +12,6 @@ import java.util.function.IntConsumer;
 import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
@@ -92,7 +93,9 @@ final class Compression implements AutoCloseable {
         begin();
         try (InputStream in = open(coding, wrapped)) {
             while (true) {
-                ensure(1);
+                if (length == output.length) {
+                    output = Arrays.copyOf(output, grown(length));
+                }
                 int read = in.read(output, length, output.length - length);
                 if (read < 0) {
                     return Arrays.copyOf(output, length);
@@ -102,13 +105,22 @@ final class Compression implements AutoCloseable {
             }
         } catch (IOException e) {
             throw ApiError.serialization("The request body is not in the content encoding " + coding.token());
+        } finally {
+            // A large buffer is not accounted for once its request is over.
+            begin();
         }
+    }
+
+    /** One byte beyond the limit of a request is enough to find that a body exceeds it. */
+    private static int grown(int length) {
+        int limit = ApiServerConfig.REQUEST_MAX_BYTES;
+        return length <= limit && 2 * length >= limit ? limit + 1 : 2 * length;
     }
 
     private static InputStream open(ContentCoding coding, byte[] wrapped) throws IOException {
         InputStream in = new ByteArrayInputStream(wrapped);
         if (coding == ContentCoding.GZIP) {
-            return new GZIPInputStream(in, 4096);
+            return new GzipInput(in, 4096);
         }
         Inflater inflater = new Inflater(!hasZlibHeader(wrapped));
         return new InflaterInputStream(in, inflater, 4096) {

@@ -18,10 +18,15 @@ final class RequestBody {
     }
 
     private static final byte[] EMPTY = {};
+    private static final int SHORT_PIECE_BYTES = 1024;
 
     private final RequestMemory memory;
     private Buffer first;
     private List<Buffer> others;
+
+    /** The last of the others if it consists of short pieces, otherwise null. */
+    private Buffer merged;
+
     private int length;
     private int held;
     private int maxBytes = ApiServerConfig.REQUEST_MAX_BYTES;
@@ -68,8 +73,22 @@ final class RequestBody {
             if (others == null) {
                 others = new ArrayList<>();
             }
-            others.add(piece);
+            keep(piece);
         }
+    }
+
+    /** Merges short pieces: a client can send chunks of one byte, and each piece is an object of a hundred. */
+    private void keep(Buffer piece) {
+        if (piece.length() >= SHORT_PIECE_BYTES) {
+            others.add(piece);
+            merged = null;
+            return;
+        }
+        if (merged == null || merged.length() >= SHORT_PIECE_BYTES) {
+            merged = Buffer.buffer();
+            others.add(merged);
+        }
+        merged.appendBuffer(piece);
     }
 
     /** The body is, or has been unwrapped to, so many bytes. Throws when that is too much. */
@@ -127,5 +146,6 @@ final class RequestBody {
     void forget() {
         first = null;
         others = null;
+        merged = null;
     }
 }

@@ -66,6 +66,6 @@ final class PutItem implements Operation {
     }
 
     private static ApiError tooLarge() {
-        return ApiError.validation("Item size has exceeded the maximum allowed size");
+        return ApiError.validation(ItemSize.TOO_LARGE);
     }
 }

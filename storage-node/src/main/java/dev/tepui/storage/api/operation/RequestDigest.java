@@ -18,23 +18,38 @@ import java.util.TreeMap;
  * and the entries of maps, came. What is kept with tokens on disk: never change.
  */
 final class RequestDigest {
+    /** Numbers are digested with all their zeros, so the input can be ten times as large as the request. */
+    private static final int BUFFERED_MAX_BYTES = 8 * 1024;
+
     private final BinaryWriter out = new BinaryWriter(512);
+    private final MessageDigest sha256;
 
-    private RequestDigest() {}
-
-    /** The digest of structures. */
-    static Bytes of(List<Structure> structures) {
-        RequestDigest digest = new RequestDigest();
-        digest.put(structures);
+    private RequestDigest() {
         try {
-            return new Bytes(MessageDigest.getInstance("SHA-256").digest(digest.out.toByteArray()));
+            sha256 = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {
             // Every Java platform has it, says its documentation.
             throw new IllegalStateException(impossible);
         }
     }
 
+    /** The digest of structures. */
+    static Bytes of(List<Structure> structures) {
+        RequestDigest digest = new RequestDigest();
+        digest.put(structures);
+        digest.flush();
+        return new Bytes(digest.sha256.digest());
+    }
+
+    private void flush() {
+        sha256.update(out.buffer(), 0, out.size());
+        out.clear();
+    }
+
     private void put(Object value) {
+        if (out.size() > BUFFERED_MAX_BYTES) {
+            flush();
+        }
         switch (value) {
             case Structure structure -> {
                 Map<String, Object> members = new TreeMap<>();

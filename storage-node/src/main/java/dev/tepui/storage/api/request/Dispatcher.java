@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.request;
 
-import dev.tepui.storage.api.operation.Allowance;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Failures;
 import dev.tepui.storage.api.operation.Operations;
@@ -11,6 +10,7 @@ import dev.tepui.storage.wire.error.ThrottlingReason;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.storage.wire.shape.Structure;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -50,8 +50,9 @@ public final class Dispatcher {
     }
 
     /** Reads a request; throws what its shape does not allow. */
-    public Call read(Caller caller, Operations.Entry entry, byte[] body, Allowance allowance) {
-        return new Call(caller, RequestReader.read(entry.shape(), body), body, allowance, usage);
+    public Call read(Caller caller, Operations.Entry entry, byte[] body, RequestMemory memory) {
+        Structure request = RequestReader.read(entry.shape(), body, body.length, memory.parsed());
+        return new Call(caller, request, body, memory, usage);
     }
 
     /**

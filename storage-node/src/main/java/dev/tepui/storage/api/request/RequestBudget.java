@@ -17,12 +17,25 @@ public final class RequestBudget {
         this.maxBytes = maxBytes;
     }
 
-    /** Takes so much more. Throws a throttling error when there is no room; then nothing was taken. */
-    public void take(long bytes) {
-        if (takenBytes.addAndGet(bytes) > maxBytes) {
+    long maxBytes() {
+        return maxBytes;
+    }
+
+    /**
+     * Takes memory, or throws a throttling error and takes nothing.
+     *
+     * @param heldBytes what the same request has taken before
+     * @param limitBytes what all requests may hold together afterwards
+     */
+    void take(long bytes, long heldBytes, long limitBytes) {
+        if (takenBytes.addAndGet(bytes) > limitBytes) {
             takenBytes.addAndGet(-bytes);
             refused.incrementAndGet();
-            throw ApiError.throttling("Too many large requests at the same time");
+            throw ApiError.throttling(
+                    heldBytes + bytes > limitBytes
+                            ? "The request needs more than the " + (limitBytes >> 20) + " MiB of memory that this"
+                                    + " member has for large requests. Split it, or give the members more memory"
+                            : "Too many large requests at the same time");
         }
     }
 

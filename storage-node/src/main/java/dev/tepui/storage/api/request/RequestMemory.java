@@ -2,17 +2,19 @@ package dev.tepui.storage.api.request;
 
 import dev.tepui.storage.api.operation.Allowance;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.ParsedMemory;
 
 /**
- * What one request has taken of the server's memory: its body, what was read for it, its answer. The first bytes are
- * not counted, so the usual request neither waits for large ones nor pays for the counting. Safe for any thread: reads
- * are answered on others than the one that sends.
+ * What one request has taken of the server's memory: its body, the objects parsed from it, the items read for it and
+ * its response. The first bytes are not counted, so the usual request neither waits for large ones nor pays for the
+ * counting. Safe for any thread: reads are answered on others than the one that sends.
  */
 public final class RequestMemory implements Allowance {
     /** What every request may have uncounted. Ten times the usual one. */
     public static final long FREE_BYTES = 64 * 1024;
 
     private final RequestBudget budget;
+    private final ParsedMemory parsed = new ParsedMemory(this::take);
     private long usedBytes;
     private boolean released;
 
@@ -20,14 +22,36 @@ public final class RequestMemory implements Allowance {
         this.budget = budget;
     }
 
+    /** The account for the parsers of this request. */
+    public ParsedMemory parsed() {
+        return parsed;
+    }
+
     @Override
-    public synchronized void take(long bytes) {
+    public void take(long bytes) {
+        take(bytes, budget.maxBytes());
+    }
+
+    /**
+     * Raises what the request holds to the size of its response buffer, and throws as {@link #take}. A response that is
+     * about as large as the items read for it costs nothing more. A larger one may overdraw the budget by the budget's
+     * own size, because sending responses frees memory.
+     *
+     * @return the bytes that were taken
+     */
+    public synchronized long takeForResponse(long bufferBytes) {
+        long more = Math.max(0, bufferBytes - usedBytes);
+        take(more, 2 * budget.maxBytes());
+        return more;
+    }
+
+    private synchronized void take(long bytes, long limitBytes) {
         if (released) {
             throw ApiError.throttling("Nobody waits for the answer any more");
         }
         long counted = countedOf(bytes);
         if (counted > 0) {
-            budget.take(counted);
+            budget.take(counted, beyondFree(usedBytes), limitBytes);
         }
         usedBytes += bytes;
     }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.archive.exchange;
 
+import dev.tepui.storage.model.item.AttributeNames;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.NumberFormatProblem;
@@ -85,16 +86,25 @@ final class CsvItems implements ItemReader {
             throw new IOException("Line 1 must name the columns, but " + first.problem());
         }
         List<String> names = first.fields().stream().map(String::strip).toList();
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
+            if (name.contains(UNREADABLE)) {
+                throw new IOException("Line 1: " + notUtf8(i));
+            }
+            if (!name.isEmpty() && AttributeNames.problem(name) != null) {
+                throw new IOException("Line 1, field " + (i + 1) + ": " + AttributeNames.problem(name));
+            }
+        }
         for (String key : options.key()) {
             if (!names.contains(key)) {
                 throw new IOException("Line 1 must name the columns, and the key " + key + " is not among them: "
-                        + String.join(" | ", names));
+                        + ItemReader.excerpt(String.join(" | ", names)));
             }
         }
         HashSet<String> seen = new HashSet<>();
         for (String name : names) {
             if (!name.isEmpty() && !seen.add(name)) {
-                throw new IOException("Two columns are called " + name);
+                throw new IOException("Two columns are called " + ItemReader.excerpt(name));
             }
         }
         return names;
@@ -125,14 +135,25 @@ final class CsvItems implements ItemReader {
         for (int i = 0; i < fields.size(); i++) {
             boolean isNamed = i < columns.size() && !columns.get(i).isEmpty();
             if (!isNamed && !fields.get(i).isEmpty()) {
-                return "field " + (i + 1)
-                        + " has no column name; a field that contains the delimiter must be in quotes";
+                return "field " + (i + 1) + " has no column name; " + remedyForUnnamed(i);
             }
             if (fields.get(i).contains(UNREADABLE)) {
-                return "field " + (i + 1) + " is not in UTF-8; save the file as \"CSV UTF-8\"";
+                return notUtf8(i);
             }
         }
         return null;
+    }
+
+    private String remedyForUnnamed(int field) {
+        if (field >= columns.size()) {
+            return "a field that contains the delimiter must be in quotes";
+        }
+        return "name column " + (field + 1) + " in the header, or remove it"
+                + (field == 0 ? " (pandas writes its index there unless you pass index=False)" : "");
+    }
+
+    private static String notUtf8(int field) {
+        return "field " + (field + 1) + " is not in UTF-8; save the file as \"CSV UTF-8\"";
     }
 
     private Map<String, AttributeValue> item(List<String> fields) {
@@ -149,8 +170,16 @@ final class CsvItems implements ItemReader {
         return switch (options.typeOf(column)) {
             case S -> new AttributeValue.S(text);
             case N -> new AttributeValue.N(number(column, text.strip()));
-            case B -> new AttributeValue.B(new Bytes(Base64.getDecoder().decode(text.strip())));
+            case B -> new AttributeValue.B(binary(column, text.strip()));
         };
+    }
+
+    private static Bytes binary(String column, String text) {
+        try {
+            return new Bytes(Base64.getDecoder().decode(text));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(column + " must be in base64, and is " + ItemReader.excerpt(text), e);
+        }
     }
 
     private static BigDecimal number(String column, String text) {

@@ -3,13 +3,13 @@ package dev.tepui.storage.archive.exchange;
 import com.amazon.ion.IonException;
 import com.amazon.ion.IonReader;
 import com.amazon.ion.IonType;
-import com.amazon.ion.system.IonReaderBuilder;
+import dev.tepui.storage.model.item.AttributeNames;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.item.NumberFormatProblem;
 import dev.tepui.storage.model.item.Numbers;
-import java.io.FilterInputStream;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,11 +19,17 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Items as Amazon Ion: each a value of its own, as in exports, or all in a list. */
 final class IonItems implements ItemReader {
     private static final String EXPECTED = "An item must be {Item: {…}}. Incremental exports cannot be imported";
+
+    private static final Set<String> SETS = Set.of(IonLines.STRING_SET, IonLines.NUMBER_SET, IonLines.BINARY_SET);
+
+    /** Enough for 38 digits and the zeros of any exponent. Removing trailing zeros takes quadratic time. */
+    private static final int NUMBER_MAX_BITS = 4096;
 
     /** What cannot be stored. */
     private static final class RefusedException extends RuntimeException {
@@ -32,24 +38,28 @@ final class IonItems implements ItemReader {
         }
     }
 
-    private final Portioned in;
+    private final InputStream in;
     /** Null until the first item is wanted: making it reads already. */
+    private IonInput input;
+
     private IonReader ion;
 
     private boolean inList;
 
+    /** A lower bound of the size of the item that is being read. */
+    private long itemBytes;
+
     IonItems(InputStream in) {
-        this.in = new Portioned(in);
+        this.in = in.markSupported() ? in : new BufferedInputStream(in);
     }
 
     @Override
     public Entry next() throws IOException {
         try {
-            in.taken = 0;
+            itemBytes = 0;
             if (ion == null) {
-                ion = IonReaderBuilder.standard()
-                        .withGzipDecompressionEnabled(false)
-                        .build(in);
+                input = new IonInput(in);
+                ion = input.reader();
             }
             IonType type = nextType();
             if (type == null) {
@@ -59,9 +69,7 @@ final class IonItems implements ItemReader {
             try {
                 return read(type);
             } catch (RefusedException | NumberFormatProblem e) {
-                while (ion.getDepth() > depth) {
-                    ion.stepOut();
-                }
+                input.skipTo(depth);
                 return Entry.refused(e.getMessage());
             }
         } catch (UncheckedIOException e) {
@@ -71,12 +79,14 @@ final class IonItems implements ItemReader {
                 throw cause;
             }
             throw new IOException("This is not Amazon Ion: " + e.getMessage(), e);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException e) {
+            throw new IOException("This is not Amazon Ion: " + e.getMessage(), e);
         }
     }
 
     /** Goes to the next item, into a list and out of it; null at the end. */
     private IonType nextType() {
-        IonType type = ion.next();
+        IonType type = input.next();
         while (type == null && inList || type == IonType.LIST && !inList) {
             if (inList) {
                 ion.stepOut();
@@ -84,7 +94,7 @@ final class IonItems implements ItemReader {
                 ion.stepIn();
             }
             inList = !inList;
-            type = ion.next();
+            type = input.next();
         }
         return type;
     }
@@ -95,7 +105,7 @@ final class IonItems implements ItemReader {
             return entry;
         }
         ion.stepIn();
-        for (IonType member = ion.next(); member != null; member = ion.next()) {
+        for (IonType member = input.next(); member != null; member = input.next()) {
             if ("Item".equals(ion.getFieldName()) && member == IonType.STRUCT && !ion.isNullValue()) {
                 entry = Entry.item(struct(1));
             }
@@ -105,17 +115,37 @@ final class IonItems implements ItemReader {
     }
 
     private Map<String, AttributeValue> struct(int depth) {
+        count(depth == 1 ? 0 : ItemSize.CONTAINER_BYTES);
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         ion.stepIn();
-        for (IonType type = ion.next(); type != null; type = ion.next()) {
+        for (IonType type = input.next(); type != null; type = input.next()) {
             String name = ion.getFieldName();
-            if (name.isEmpty()) {
-                throw new RefusedException("Empty attribute name");
+            String problem = AttributeNames.problem(name == null ? "" : name);
+            if (problem != null) {
+                throw new RefusedException(problem);
             }
-            values.put(name, value(type, depth));
+            count(name.length());
+            count(depth == 1 ? 0 : ItemSize.ELEMENT_BYTES);
+            values.put(name, counted(type, depth));
         }
         ion.stepOut();
         return values;
+    }
+
+    private void count(long bytes) {
+        itemBytes += bytes;
+        if (itemBytes > ItemSize.ITEM_MAX_BYTES) {
+            throw new RefusedException(ItemSize.TOO_LARGE);
+        }
+    }
+
+    /** Reads a value and counts its size. The values in a container count themselves. */
+    private AttributeValue counted(IonType type, int depth) {
+        AttributeValue value = value(type, depth);
+        if (type != IonType.STRUCT && type != IonType.LIST || value instanceof AttributeValue.Null) {
+            count(ItemSize.of(value));
+        }
+        return value;
     }
 
     private AttributeValue value(IonType type, int depth) {
@@ -144,7 +174,11 @@ final class IonItems implements ItemReader {
     }
 
     private BigDecimal number() {
-        return Numbers.kept(ion.bigDecimalValue());
+        BigDecimal number = input.isTooLongForNumber() ? null : ion.bigDecimalValue();
+        if (number == null || number.unscaledValue().bitLength() > NUMBER_MAX_BITS) {
+            throw new RefusedException("Attempting to store more than 38 significant digits in a Number");
+        }
+        return Numbers.kept(number);
     }
 
     private static BigDecimal number(double value) {
@@ -157,10 +191,16 @@ final class IonItems implements ItemReader {
     private AttributeValue list(int depth) {
         String[] annotations = ion.getTypeAnnotations();
         String annotation = annotations.length == 0 ? "" : annotations[0];
+        boolean isSet = SETS.contains(annotation);
+        count(isSet ? 0 : ItemSize.CONTAINER_BYTES);
         List<AttributeValue> values = new ArrayList<>();
         ion.stepIn();
-        for (IonType type = ion.next(); type != null; type = ion.next()) {
-            values.add(value(type, depth));
+        for (IonType type = input.next(); type != null; type = input.next()) {
+            values.add(counted(type, depth));
+            count(isSet ? 0 : ItemSize.ELEMENT_BYTES);
+            if (values.size() > ItemSize.ITEM_MAX_BYTES) {
+                throw new RefusedException(ItemSize.TOO_LARGE);
+            }
         }
         ion.stepOut();
         return switch (annotation) {
@@ -184,34 +224,5 @@ final class IonItems implements ItemReader {
             throw new RefusedException("A set contains duplicates");
         }
         return members;
-    }
-
-    /** Ends when an item takes too much: the reader holds it whole. */
-    private static final class Portioned extends FilterInputStream {
-        private long taken;
-
-        Portioned(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int read() throws IOException {
-            count(1);
-            return in.read();
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            int read = in.read(bytes, offset, length);
-            count(read);
-            return read;
-        }
-
-        private void count(int read) throws IOException {
-            taken += read;
-            if (taken > ITEM_MAX_BYTES) {
-                throw new IOException("What follows is too long to be an item");
-            }
-        }
     }
 }

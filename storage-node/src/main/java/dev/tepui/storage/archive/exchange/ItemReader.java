@@ -6,10 +6,8 @@ import java.util.Map;
 
 /** Reads the items of a file, one after the other, without ever holding much of it. One thread. */
 public interface ItemReader {
-    /**
-     * Far more than the largest item takes in any language; what is longer is no item, and must not fill the memory.
-     */
-    int ITEM_MAX_BYTES = 16 << 20;
+    /** Error messages quote at most this much of a name or value. */
+    int EXCERPT_MAX_LENGTH = 200;
 
     /**
      * What is in the place of an item. One of both is null.
@@ -25,6 +23,11 @@ public interface ItemReader {
         static Entry refused(String problem) {
             return new Entry(null, problem);
         }
+    }
+
+    /** A name or value for an error message, truncated if it is long. */
+    static String excerpt(String text) {
+        return text.length() <= EXCERPT_MAX_LENGTH ? text : text.substring(0, EXCERPT_MAX_LENGTH) + "...";
     }
 
     /**

@@ -1,7 +1,9 @@
 package dev.tepui.storage.archive.exchange;
 
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;
 import dev.tepui.storage.wire.shape.Structure;
@@ -13,6 +15,9 @@ import java.util.Map;
 /** Items as DynamoDB JSON, none in more than one line. */
 final class JsonItems implements ItemReader {
     private static final String EXPECTED = "a line must be {\"Item\": {…}}, with one item in DynamoDB JSON";
+
+    /** The limit of a request. As JSON, an item of tiny elements is many times as large as its 400 KB. */
+    private static final int LINE_MAX_BYTES = 16 << 20;
 
     private final InputStream in;
     private final Shape shape;
@@ -39,7 +44,7 @@ final class JsonItems implements ItemReader {
         }
         length = 0;
         findEnd();
-        return length > ITEM_MAX_BYTES ? Entry.refused("The line is too long to be an item") : read(text());
+        return length > LINE_MAX_BYTES ? Entry.refused(ItemSize.TOO_LARGE) : read();
     }
 
     private void skipSpace() throws IOException {
@@ -81,17 +86,13 @@ final class JsonItems implements ItemReader {
     }
 
     private void take(byte next) {
-        if (length < ITEM_MAX_BYTES) {
+        if (length < LINE_MAX_BYTES) {
             if (length == object.length) {
                 object = Arrays.copyOf(object, 2 * length);
             }
             object[length] = next;
         }
-        length++;
-    }
-
-    private byte[] text() {
-        return Arrays.copyOf(object, length);
+        length = Math.min(length + 1, LINE_MAX_BYTES + 1);
     }
 
     private boolean fill() throws IOException {
@@ -100,15 +101,23 @@ final class JsonItems implements ItemReader {
         return end > 0;
     }
 
-    private Entry read(byte[] line) {
+    private Entry read() {
         try {
-            Structure read = RequestReader.read(shape, line);
+            Structure read = RequestReader.read(shape, object, length, ParsedMemory.unlimited());
             Map<String, AttributeValue> attributes = RequestReader.attributes(read, item);
             return attributes == null
-                    ? Entry.refused("There is no item: " + EXPECTED + ". Incremental exports cannot be imported")
+                    ? rejected("There is no item: " + EXPECTED + ". Incremental exports cannot be imported")
                     : Entry.item(attributes);
         } catch (ApiError e) {
-            return Entry.refused(e.getMessage() == null ? "This is no JSON object: " + EXPECTED : e.getMessage());
+            return rejected(e.getMessage() == null ? "This is no JSON object: " + EXPECTED : e.getMessage());
         }
+    }
+
+    /** Prefers an explanation that names the attribute to the API's message. */
+    private Entry rejected(String message) {
+        return Entry.refused(
+                message.equals(ItemSize.TOO_LARGE)
+                        ? message
+                        : JsonMistakes.find(object, length).orElse(message));
     }
 }

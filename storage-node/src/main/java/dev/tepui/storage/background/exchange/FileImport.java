@@ -81,7 +81,7 @@ final class FileImport {
         }
         byte[] encoded = ItemCodec.encode(new Item(item), ItemRules.SERVICE);
         if (ItemCodec.sizeBytes(encoded) > ItemSize.ITEM_MAX_BYTES) {
-            return "Item size has exceeded the maximum allowed size";
+            return ItemSize.TOO_LARGE;
         }
         loader.add(keys.encode(item), new Bytes(encoded));
         imported++;

@@ -9,6 +9,9 @@ final class ImportErrors {
     /** Whoever gives the wrong format has an error for each line: the first ones tell enough. */
     private static final int REPORT_MAX_BYTES = 1 << 20;
 
+    /** Some messages quote a value, which can be larger than the whole report may be. */
+    private static final int MESSAGE_MAX_LENGTH = 2000;
+
     private final String bucket;
     private final String importArn;
     private final ByteArrayOutputStream report = new ByteArrayOutputStream();
@@ -36,7 +39,7 @@ final class ImportErrors {
         line.member("importArn", importArn)
                 .name("errorMessages")
                 .beginArray()
-                .string(problem)
+                .string(problem.length() > MESSAGE_MAX_LENGTH ? problem.substring(0, MESSAGE_MAX_LENGTH) : problem)
                 .endArray()
                 .endObject();
         report.write(line.array(), 0, line.length());

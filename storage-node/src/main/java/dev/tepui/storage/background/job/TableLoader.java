@@ -29,6 +29,9 @@ public final class TableLoader {
     /** What may be gathered for all groups together. */
     private static final int GATHERED_MAX_BYTES = 8 << 20;
 
+    /** The heap of the objects around an item, which for a tiny item is ten times its bytes. */
+    private static final int ITEM_OVERHEAD_BYTES = 100;
+
     private static final int UNDER_WAY_MAX = 8;
 
     /** A group without a leader, or whose disks are full, is given this time; then people must be told. */
@@ -70,7 +73,7 @@ public final class TableLoader {
         int group = groups.groupOf(key.hash());
         Batch batch = batches.computeIfAbsent(group, ignored -> new Batch());
         batch.items.add(new Command.LoadedItem(key.hash(), key.bytes(), item));
-        batch.bytes += key.bytes().array().length + item.array().length;
+        batch.bytes += key.bytes().array().length + item.array().length + ITEM_OVERHEAD_BYTES;
         if (batch.bytes >= batchBytes) {
             batches.remove(group);
             send(group, batch);

@@ -87,8 +87,8 @@ final class ItemBatchCodec {
             throw new EncodingException("items that cannot be unpacked: " + broken.getMessage());
         }
         BinaryReader unpacked = new BinaryReader(content);
-        ItemBatch batch =
-                new ItemBatch(unpacked.getString(), unpacked.getString(), unpacked.getList(ITEMS_MAX, ItemBatchCodec::item));
+        ItemBatch batch = new ItemBatch(
+                unpacked.getString(), unpacked.getString(), unpacked.getList(ITEMS_MAX, ItemBatchCodec::item));
         unpacked.expectEnd();
         return batch;
     }

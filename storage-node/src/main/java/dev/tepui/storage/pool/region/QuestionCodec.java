@@ -62,8 +62,10 @@ final class QuestionCodec {
                 : new Question.Find(
                         table,
                         tableId,
-                        in.getList(ItemBatchCodec.ITEMS_MAX, item -> new KnownItem(
-                                new Bytes(item.getBytes()), StampCodec.getStamp(item), item.getBoolean())));
+                        in.getList(
+                                ItemBatchCodec.ITEMS_MAX,
+                                item -> new KnownItem(
+                                        new Bytes(item.getBytes()), StampCodec.getStamp(item), item.getBoolean())));
         in.expectEnd();
         return question;
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.tepui.storage.model.item.AttributeNames;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.item.NumberFormatProblem;
 import dev.tepui.storage.model.item.Numbers;
 import dev.tepui.storage.model.item.SetOrder;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,6 +37,9 @@ final class AttributeValueReader {
     /** So many lists and maps that hold each other are more than the service's newer reader can represent. */
     private static final int OLDER_READER_LEVELS = 63;
 
+    /** All but a few hundred distinct members take two bytes or more, so a larger set exceeds 400 KB. */
+    private static final int SET_MAX_MEMBERS = ItemSize.ITEM_MAX_BYTES / 2 + 1024;
+
     private static final String INVALID = "One or more parameter values were invalid: ";
     private static final String EMPTY =
             "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes";
@@ -43,16 +48,32 @@ final class AttributeValueReader {
     static final String TOO_DEEP = "Nesting Levels have exceeded supported limits: "
             + "Attributes in the item have nested levels beyond supported limit";
 
+    // Values without content are shared: a list can have hundreds of thousands of them.
+    private static final AttributeValue NULL = new AttributeValue.Null();
+    private static final AttributeValue TRUE = new AttributeValue.Bool(true);
+    private static final AttributeValue FALSE = new AttributeValue.Bool(false);
+    private static final AttributeValue EMPTY_MAP = new AttributeValue.M(Collections.emptyMap());
+    private static final AttributeValue EMPTY_LIST = new AttributeValue.L(Collections.emptyList());
+
     private final Shape shape;
+    private final ParsedMemory memory;
+    private final ValueLimit limit;
     private String problem;
     private String nameProblem;
     private boolean isOfStatement;
     /** The most lists and maps that hold each other in a value. */
     private int levels;
 
-    /** {@code shape} is the model's AttributeValue. */
-    AttributeValueReader(Shape shape) {
+    /** {@code shape} is the model's AttributeValue. The caller resets {@code limit} for each item. */
+    AttributeValueReader(Shape shape, ParsedMemory memory, ValueLimit limit) {
         this.shape = shape;
+        this.memory = memory;
+        this.limit = limit;
+    }
+
+    /** Whether {@link #takeProblem} would return a message. */
+    boolean hasProblem() {
+        return problem != null || nameProblem != null;
     }
 
     /** The text to refuse what has been read since the last call, or null: wrong names first, then the first value. */
@@ -82,7 +103,7 @@ final class AttributeValueReader {
     private AttributeValue read(JsonParser parser, int outside, int room) throws IOException {
         JsonToken start = parser.currentToken();
         if (start == JsonToken.VALUE_NULL) {
-            return refuse(EMPTY, new AttributeValue.Null());
+            return refuse(EMPTY, NULL);
         }
         if (start != JsonToken.START_OBJECT) {
             throw WireTypes.containerMismatch(start, shape);
@@ -97,13 +118,14 @@ final class AttributeValueReader {
             }
             AttributeValue next = readAs(name, parser, outside, room);
             if (next != null) {
+                memory.add(HeapSize.shallow(next));
                 several |= type != null && !type.equals(name);
                 type = name;
                 value = next;
             }
         }
         if (value == null) {
-            return refuse(EMPTY, new AttributeValue.Null());
+            return refuse(EMPTY, NULL);
         }
         return several ? refuse(SEVERAL, value) : value;
     }
@@ -111,24 +133,19 @@ final class AttributeValueReader {
     /** A value of the given type, or null when there is no such type: unknown members are ignored. */
     private AttributeValue readAs(String type, JsonParser parser, int outside, int room) throws IOException {
         return switch (type) {
-            case "S" -> new AttributeValue.S(WireTypes.string(parser));
-            case "N" -> new AttributeValue.N(number(WireTypes.string(parser)));
-            case "B" -> new AttributeValue.B(new Bytes(WireTypes.blob(parser)));
-            case "BOOL" -> new AttributeValue.Bool(WireTypes.bool(parser));
+            case "S" -> new AttributeValue.S(string(parser));
+            case "N" -> new AttributeValue.N(number(parser));
+            case "B" -> new AttributeValue.B(binary(parser));
+            case "BOOL" -> bool(parser) ? TRUE : FALSE;
             case "NULL" ->
-                WireTypes.bool(parser)
-                        ? new AttributeValue.Null()
-                        : refuse(
-                                INVALID + "Null attribute value types must have the value of true",
-                                new AttributeValue.Null());
+                bool(parser) ? NULL : refuse(INVALID + "Null attribute value types must have the value of true", NULL);
             case "M", "L" -> {
                 levels = Math.max(levels, outside + 1);
                 if (outside == room) {
                     refuse(TOO_DEEP, null);
                 }
-                yield type.equals("M")
-                        ? new AttributeValue.M(readMap(parser, outside + 1, room))
-                        : new AttributeValue.L(readList(parser, outside + 1, room));
+                limit.add(ItemSize.CONTAINER_BYTES);
+                yield type.equals("M") ? readMap(parser, outside + 1, room) : readList(parser, outside + 1, room);
             }
             case "SS" -> stringSet(parser);
             case "NS" -> numberSet(parser);
@@ -140,7 +157,7 @@ final class AttributeValueReader {
         };
     }
 
-    private Map<String, AttributeValue> readMap(JsonParser parser, int outside, int room) throws IOException {
+    private AttributeValue readMap(JsonParser parser, int outside, int room) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw parser.currentToken() == JsonToken.START_ARRAY
                     ? ApiError.serialization("Unrecognized collection type java.util.Map<java.lang.String, "
@@ -151,10 +168,12 @@ final class AttributeValueReader {
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String name = WireTypes.name(parser);
             checkName(name);
+            limit.add(ItemSize.ELEMENT_BYTES + name.length());
+            memory.add(HeapSize.ENTRY);
             parser.nextToken();
             values.put(name, read(parser, outside, room));
         }
-        return values;
+        return values.isEmpty() ? EMPTY_MAP : new AttributeValue.M(values);
     }
 
     /** Looks at the name of an attribute, or of what is in one. */
@@ -162,13 +181,15 @@ final class AttributeValueReader {
         nameProblem = nameProblem == null ? AttributeNames.problem(name) : nameProblem;
     }
 
-    private List<AttributeValue> readList(JsonParser parser, int outside, int room) throws IOException {
+    private AttributeValue readList(JsonParser parser, int outside, int room) throws IOException {
         startList(parser);
         List<AttributeValue> values = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
+            limit.add(ItemSize.ELEMENT_BYTES);
+            memory.add(HeapSize.ELEMENT);
             values.add(read(parser, outside, room));
         }
-        return values;
+        return values.isEmpty() ? EMPTY_LIST : new AttributeValue.L(values);
     }
 
     private AttributeValue stringSet(JsonParser parser) throws IOException {
@@ -178,7 +199,8 @@ final class AttributeValueReader {
             if (parser.currentToken() == JsonToken.VALUE_NULL) {
                 refuse(INVALID + "An string set may not have a null string as a member", null);
             } else {
-                texts.add(WireTypes.string(parser));
+                texts.add(string(parser));
+                countMember(texts.size());
             }
         }
         AttributeValue set = new AttributeValue.SS(texts);
@@ -211,7 +233,8 @@ final class AttributeValueReader {
                 refuse(INVALID + "An number set  may not have an empty string as a member", null);
                 allAreNumbers = false;
             } else {
-                numbers.add(number(WireTypes.string(parser)));
+                numbers.add(number(parser));
+                countMember(numbers.size());
             }
         }
         AttributeValue set = new AttributeValue.NS(numbers);
@@ -230,7 +253,8 @@ final class AttributeValueReader {
             if (parser.currentToken() == JsonToken.VALUE_NULL) {
                 refuse(INVALID + "Binary sets may not contain null values", null);
             } else {
-                binaries.add(new Bytes(WireTypes.blob(parser)));
+                binaries.add(binary(parser));
+                countMember(binaries.size());
             }
         }
         AttributeValue set = new AttributeValue.BS(binaries);
@@ -255,6 +279,37 @@ final class AttributeValueReader {
         if (token != JsonToken.START_ARRAY) {
             throw ApiError.serialization("Unexpected field type");
         }
+    }
+
+    /** Empty members have no size, so the limit of the item alone would not bound a set. */
+    private void countMember(int members) {
+        memory.add(HeapSize.MEMBER);
+        if (members > SET_MAX_MEMBERS) {
+            throw new ValueLimit.ExceededException();
+        }
+    }
+
+    private String string(JsonParser parser) throws IOException {
+        String text = WireTypes.string(parser);
+        limit.add(text.length());
+        return text;
+    }
+
+    private Bytes binary(JsonParser parser) throws IOException {
+        byte[] bytes = WireTypes.blob(parser);
+        limit.add(bytes.length);
+        return new Bytes(bytes);
+    }
+
+    private boolean bool(JsonParser parser) throws IOException {
+        limit.add(1);
+        return WireTypes.bool(parser);
+    }
+
+    private BigDecimal number(JsonParser parser) throws IOException {
+        BigDecimal number = number(WireTypes.string(parser));
+        limit.add(number.signum() == 0 ? 1 : 2);
+        return number;
     }
 
     private BigDecimal number(String text) {

@@ -41,6 +41,11 @@ public final class JsonText implements JsonOutput {
         this(FIRST_BYTES, room);
     }
 
+    /** As {@link #JsonText(IntConsumer)}, for a text that is cleared and used again. */
+    public static JsonText reusable(IntConsumer room) {
+        return new JsonText(USUAL_BYTES, room);
+    }
+
     private JsonText(int size, IntConsumer room) {
         this.room = room;
         this.bytes = new byte[size];

@@ -1,11 +1,9 @@
 package dev.tepui.storage.wire.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.ItemSize;
@@ -17,14 +15,19 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Reads request bodies by shape, without a tree in between. Checks happen in the service's order: JSON types while
  * reading, then the model's constraints; the rules of attribute values when an operation comes to look at them (other
  * parameters are checked before some of them). Only the first error counts.
+ *
+ * <p>Input that cannot be valid because of its size ends the request at once ({@link ValueLimit}), and everything that
+ * is created is accounted for ({@link ParsedMemory}).
  *
  * <p>Safe for any thread; does not block.
  */
@@ -37,16 +40,22 @@ public final class RequestReader {
     private static final String EXPRESSION_VALUES = "ExpressionAttributeValues";
     private static final String ITEM = "Item";
 
-    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
-            // Names come from clients: interning them would fill the JVM's table.
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    // Attribute names may have 65,535 characters, and longer ones get DynamoDB's error, not the
-                    // parser's.
-                    .maxNameLength(16 * 1024 * 1024)
-                    .maxNestingDepth(1000)
-                    .build())
-            .build();
+    /** When the objects of a request exceed this, its items are packed. Ordinary batches stay far below it. */
+    private static final long UNPACKED_MAX_BYTES = 4 << 20;
+
+    /** Of a list or map beyond the model's limit, so many more elements are kept for the error message. */
+    private static final int EXCESS_ELEMENTS_MAX = 1000;
+
+    /**
+     * The limit for lists and maps that have none in the model, such as AttributesToGet. It is about the number of
+     * attributes of the largest item.
+     */
+    private static final int UNBOUNDED_MAX_ELEMENTS = 140_000;
+
+    /** Messages quote less of a member than this. */
+    private static final int QUOTED_MAX_CHARACTERS = 128 * 1024;
+
+    private static final JsonFactory GENERATORS = new JsonFactory();
 
     private RequestReader() {}
 
@@ -57,9 +66,14 @@ public final class RequestReader {
      * @throws ApiError the first thing that is wrong with it
      */
     public static Structure read(Shape shape, byte[] body) {
-        Reading reading = new Reading(shape.member("Key") != null || shape.member(ITEM) != null);
+        return read(shape, body, body.length, ParsedMemory.unlimited());
+    }
+
+    /** As {@link #read(Shape, byte[])}, for the first {@code length} bytes. Also throws what {@code memory} throws. */
+    public static Structure read(Shape shape, byte[] body, int length, ParsedMemory memory) {
+        Reading reading = new Reading(shape.member("Key") != null || shape.member(ITEM) != null, memory);
         Structure structure;
-        try (JsonParser parser = FACTORY.createParser(body)) {
+        try (JsonParser parser = RequestParsers.open(body, length)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw ApiError.serialization(null);
             }
@@ -68,11 +82,11 @@ public final class RequestReader {
                 throw ApiError.serialization(null);
             }
             if (RequiredMembers.areMissed(structure)) {
-                try (JsonParser again = FACTORY.createParser(body)) {
+                try (JsonParser again = RequestParsers.open(body, length)) {
                     throw RequiredMembers.refusal(structure, again);
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException | ValueLimit.ExceededException e) {
             // Broken JSON: the service sends the type alone. Reading from memory, nothing else can go wrong, except
             // limits of the parser, which are far beyond those of the API.
             throw ApiError.serialization(e instanceof StreamReadException ? null : "The body cannot be read");
@@ -80,21 +94,21 @@ public final class RequestReader {
         if (reading.isLeftToOlderReader) {
             structure.leaveToOlderReader();
         }
-        Validation.check(structure, member -> memberOf(body, member));
+        Validation.check(structure, member -> memberOf(body, length, member));
         return structure;
     }
 
     /** The value of a request's member as it was sent, without white space. */
-    private static String memberOf(byte[] body, String member) {
+    private static String memberOf(byte[] body, int length, String member) {
         StringWriter sent = new StringWriter();
-        try (JsonParser parser = FACTORY.createParser(body);
-                JsonGenerator generator = FACTORY.createGenerator(sent)) {
+        try (JsonParser parser = RequestParsers.open(body, length);
+                JsonGenerator generator = GENERATORS.createGenerator(sent)) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 boolean isIt = parser.currentName().equals(member);
                 parser.nextToken();
                 if (isIt) {
-                    generator.copyCurrentStructure(parser);
+                    quote(parser, generator, sent.getBuffer());
                     break;
                 }
                 parser.skipChildren();
@@ -105,15 +119,28 @@ public final class RequestReader {
         return sent.toString();
     }
 
+    /** Copies the value at the parser's current token, or its beginning if it is long. */
+    private static void quote(JsonParser parser, JsonGenerator generator, CharSequence copied) throws IOException {
+        try {
+            do {
+                generator.copyCurrentEvent(parser);
+            } while (!generator.getOutputContext().inRoot()
+                    && copied.length() < QUOTED_MAX_CHARACTERS
+                    && parser.nextToken() != null);
+        } catch (ValueLimit.ExceededException skippedBefore) {
+            generator.writeString("...");
+        }
+    }
+
     /** Whether {@code body} is one well-formed JSON value, whatever it says. */
     public static boolean isJson(byte[] body) {
-        try (JsonParser parser = FACTORY.createParser(body)) {
+        try (JsonParser parser = RequestParsers.open(body, body.length)) {
             if (parser.nextToken() == null) {
                 return false;
             }
             parser.skipChildren();
             return parser.nextToken() == null;
-        } catch (IOException e) {
+        } catch (IOException | ValueLimit.ExceededException e) {
             return false;
         }
     }
@@ -178,11 +205,17 @@ public final class RequestReader {
         /** The placeholder of the first value that is nested too deep for the newer reader, or null. */
         private String tooDeepFor;
 
+        /** The attribute names of all packed items, or null before the first. */
+        private Set<String> packedNames;
+
+        private final ParsedMemory memory;
+        private final ValueLimit limit = new ValueLimit();
         private final boolean isOfOneItem;
         private boolean isLeftToOlderReader;
 
         /** Only of an operation on one item the newer reader leaves what is nested too deep. */
-        Reading(boolean isOfOneItem) {
+        Reading(boolean isOfOneItem, ParsedMemory memory) {
+            this.memory = memory;
             this.isOfOneItem = isOfOneItem;
         }
 
@@ -191,6 +224,8 @@ public final class RequestReader {
                 throw WireTypes.containerMismatch(parser.currentToken(), shape);
             }
             Structure structure = new Structure(shape);
+            memory.add(HeapSize.LIST + (long) shape.members().size() * HeapSize.ELEMENT);
+            boolean hasExpressions = false;
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 Shape.Member member = shape.member(parser.currentName());
                 JsonToken token = parser.nextToken();
@@ -199,22 +234,47 @@ public final class RequestReader {
                 } else if (token == JsonToken.VALUE_NULL) {
                     structure.set(member, null);
                 } else {
-                    structure.set(member, value(parser, member.target(), member.name()));
+                    structure.set(member, member(parser, member));
+                    hasExpressions |=
+                            member.target().kind() == Shape.Kind.STRING && ExpressionMemory.isCompiled(member);
                     String problem = values == null ? null : values.takeProblem();
                     if (problem != null) {
                         structure.setProblem(member, inWordsOf(member.name(), problem));
                     }
                 }
             }
+            if (hasExpressions) {
+                memory.add(ExpressionMemory.of(structure));
+            }
             return structure;
+        }
+
+        private Object member(JsonParser parser, Shape.Member member) throws IOException {
+            try {
+                return value(parser, member.target(), member.name());
+            } catch (ValueLimit.ExceededException exceeded) {
+                throw ApiError.validation(tooLarge(member));
+            }
+        }
+
+        private static String tooLarge(Shape.Member member) {
+            return switch (member.name()) {
+                case ITEM, "Value", "AttributeValueList" -> ItemSize.TOO_LARGE;
+                case "Key", "Keys" -> "The provided key element does not match the schema";
+                case "ExclusiveStartKey" -> "The provided starting key is invalid";
+                default -> member.name() + " exceeds max size";
+            };
         }
 
         private Object value(JsonParser parser, Shape shape, String member) throws IOException {
             return switch (shape.kind()) {
                 case STRUCTURE -> structure(parser, shape);
-                case ATTRIBUTE_VALUE -> attributeValue(parser, shape, member, null);
+                case ATTRIBUTE_VALUE -> {
+                    limit.reset();
+                    yield attributeValue(parser, shape, member, null);
+                }
                 case LIST -> list(parser, shape, member);
-                case MAP -> map(parser, shape, member);
+                case MAP -> shape.isAttributeMap() ? attributes(parser, shape, member) : map(parser, shape, member);
                 case STRING -> WireTypes.string(parser);
                 case BLOB -> WireTypes.blob(parser);
                 case BOOLEAN -> WireTypes.bool(parser);
@@ -236,7 +296,13 @@ public final class RequestReader {
                 throw WireTypes.containerMismatch(parser.currentToken(), shape);
             }
             List<Object> list = new ArrayList<>();
+            memory.add(HeapSize.LIST);
             while (parser.nextToken() != JsonToken.END_ARRAY) {
+                if (isExcess(shape, list.size())) {
+                    parser.skipChildren();
+                    continue;
+                }
+                memory.add(HeapSize.ELEMENT + HeapSize.SCALAR);
                 boolean absent = parser.currentToken() == JsonToken.VALUE_NULL
                         && shape.element().kind() != Shape.Kind.ATTRIBUTE_VALUE;
                 list.add(absent ? null : value(parser, shape.element(), member));
@@ -248,27 +314,79 @@ public final class RequestReader {
             if (parser.currentToken() != JsonToken.START_OBJECT) {
                 throw WireTypes.containerMismatch(parser.currentToken(), shape);
             }
-            boolean attributes = shape.isAttributeMap();
             Map<String, Object> map = new LinkedHashMap<>();
+            memory.add(HeapSize.MAP);
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String name = WireTypes.name(parser);
                 JsonToken token = parser.nextToken();
-                if (attributes) {
-                    map.put(name, attributeValue(parser, shape.element(), member, name));
-                    if (member.equals(ITEM)) {
-                        values.checkName(name);
-                    }
-                } else {
-                    map.put(name, token == JsonToken.VALUE_NULL ? null : value(parser, shape.element(), member));
+                if (isExcess(shape, map.size())) {
+                    parser.skipChildren();
+                    continue;
                 }
+                memory.add(HeapSize.ENTRY + HeapSize.SCALAR);
+                map.put(name, token == JsonToken.VALUE_NULL ? null : value(parser, shape.element(), member));
             }
             return map;
+        }
+
+        /** Whether the next element need not be kept, because validation rejects the collection for its length. */
+        private static boolean isExcess(Shape collection, int size) {
+            checkCount(size);
+            return size - EXCESS_ELEMENTS_MAX > collection.maxLength();
+        }
+
+        /** An item, a key, or the values of expressions. Each of the latter has a limit of its own. */
+        private Map<String, AttributeValue> attributes(JsonParser parser, Shape shape, String member)
+                throws IOException {
+            if (parser.currentToken() != JsonToken.START_OBJECT) {
+                throw WireTypes.containerMismatch(parser.currentToken(), shape);
+            }
+            boolean isItem = member.equals(ITEM);
+            boolean areSeparate = member.equals(EXPRESSION_VALUES);
+            long before = memory.usedBytes();
+            Map<String, AttributeValue> map = new LinkedHashMap<>();
+            memory.add(HeapSize.MAP);
+            limit.reset();
+            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                String name = WireTypes.name(parser);
+                parser.nextToken();
+                if (areSeparate) {
+                    limit.reset();
+                    checkCount(map.size());
+                }
+                limit.add(name.length());
+                memory.add(HeapSize.ENTRY);
+                map.put(name, attributeValue(parser, shape.element(), member, name));
+                if (isItem) {
+                    values.checkName(name);
+                }
+            }
+            if (isItem && memory.usedBytes() > UNPACKED_MAX_BYTES && !map.isEmpty() && !values.hasProblem()) {
+                memory.release(memory.usedBytes() - before - HeapSize.MAP);
+                return pack(map);
+            }
+            return map;
+        }
+
+        /** Distinct attribute names stay on the account, because authorization collects them. */
+        private Map<String, AttributeValue> pack(Map<String, AttributeValue> item) {
+            packedNames = packedNames == null ? new HashSet<>() : packedNames;
+            int known = packedNames.size();
+            packedNames.addAll(item.keySet());
+            memory.add((long) (packedNames.size() - known) * HeapSize.ENTRY);
+            return new PackedAttributes(item);
+        }
+
+        private static void checkCount(int size) {
+            if (size > UNBOUNDED_MAX_ELEMENTS) {
+                throw new ValueLimit.ExceededException();
+            }
         }
 
         private AttributeValue attributeValue(JsonParser parser, Shape shape, String member, String name)
                 throws IOException {
             if (values == null) {
-                values = new AttributeValueReader(shape);
+                values = new AttributeValueReader(shape, memory, limit);
             }
             values.ofStatement(member.equals(STATEMENT_PARAMETERS));
             AttributeValue value = values.read(parser, member.equals(EXPRESSION_VALUES) ? IN_EXPRESSION : IN_ITEM);

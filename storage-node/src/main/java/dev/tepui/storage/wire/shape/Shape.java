@@ -151,6 +151,11 @@ public final class Shape {
         return key;
     }
 
+    /** The most elements that a list or map may have, or {@link Long#MAX_VALUE} if the model has no limit. */
+    public long maxLength() {
+        return constraints.max();
+    }
+
     Constraints constraints() {
         return constraints;
     }

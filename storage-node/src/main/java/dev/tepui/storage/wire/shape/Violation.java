@@ -21,6 +21,9 @@ record Violation(
         Shape shape,
         Object value) {
 
+    /** Longer than a table's ARN. A map key is repeated in every violation under it, so longer ones are truncated. */
+    private static final int PLACE_MAX_LENGTH = 2048;
+
     /** What the readers tell apart. */
     enum Kind {
         /** A required member is not there. */
@@ -60,7 +63,8 @@ record Violation(
 
     /** As seen from the list or map that has the value, or what holds it, as an element. */
     Violation at(Object place) {
-        String element = place + ".member";
+        String name = place.toString();
+        String element = name.substring(0, Math.min(name.length(), PLACE_MAX_LENGTH)) + ".member";
         return new Violation(
                 kind, joined(element, path), joined(element, olderPath), outermost, subject, constraint, shape, value);
     }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import javax.net.SocketFactory;
 
 /** A connection to the port for clients of DAX without a client library: sends any bytes, and divides the answers. */
-final class RawDax implements AutoCloseable {
+public final class RawDax implements AutoCloseable {
     static final long ENDPOINTS = 455855874L;
     static final long GET_ITEM = 263244906L;
     static final long DELETE_ITEM = 1013539361L;
@@ -31,14 +31,14 @@ final class RawDax implements AutoCloseable {
      * @param codes of the error; none when the request has succeeded
      * @param values what follows them
      */
-    record Answer(List<?> codes, List<Object> values) {
+    public record Answer(List<?> codes, List<Object> values) {
         static Answer of(byte[] bytes) {
             List<Object> all = CborReader.readAll(bytes);
             return new Answer((List<?>) all.getFirst(), all.subList(1, all.size()));
         }
 
         /** The text of an error. */
-        String message() {
+        public String message() {
             return (String) values.getFirst();
         }
 
@@ -58,8 +58,17 @@ final class RawDax implements AutoCloseable {
 
     /** The same, over what the factory makes. */
     RawDax(SocketFactory sockets, int port, Duration patience) {
+        this(sockets, "127.0.0.1", port, patience);
+    }
+
+    /** Connects to a node process at its own loopback address. */
+    public RawDax(String address, int port, Duration patience) {
+        this(SocketFactory.getDefault(), address, port, patience);
+    }
+
+    private RawDax(SocketFactory sockets, String address, int port, Duration patience) {
         try {
-            socket = sockets.createSocket("127.0.0.1", port);
+            socket = sockets.createSocket(address, port);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) patience.toMillis());
             in = new DataInputStream(socket.getInputStream());
@@ -69,13 +78,13 @@ final class RawDax implements AutoCloseable {
     }
 
     /** What the client for Java says first when {@code layering} is 1, and that for JavaScript when it is 0. */
-    static byte[] greeting(int layering) {
+    public static byte[] greeting(int layering) {
         CborWriter out = new CborWriter().text("J7yne5G").number(layering).nil();
         return out.beginMap(1).key("UserAgent").text("test").endMap().number(0).toBytes();
     }
 
     /** A request; {@code arguments} writes what follows the method's number. */
-    static byte[] request(long method, Consumer<CborWriter> arguments) {
+    public static byte[] request(long method, Consumer<CborWriter> arguments) {
         CborWriter out = new CborWriter().number(1).number(method);
         arguments.accept(out);
         return out.toBytes();
@@ -99,7 +108,7 @@ final class RawDax implements AutoCloseable {
         return all.toByteArray();
     }
 
-    RawDax send(byte[]... parts) throws IOException {
+    public RawDax send(byte[]... parts) throws IOException {
         socket.getOutputStream().write(join(parts));
         return this;
     }
@@ -109,7 +118,7 @@ final class RawDax implements AutoCloseable {
     }
 
     /** The next answer in a frame. */
-    Answer readFrame() throws IOException {
+    public Answer readFrame() throws IOException {
         int length = in.readInt();
         if (in.readInt() != 1 << 24) {
             throw new IOException("Not the header of the only frame of an answer");

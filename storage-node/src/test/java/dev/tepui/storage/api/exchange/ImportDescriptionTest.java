@@ -23,7 +23,8 @@ class ImportDescriptionTest {
              "AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}],
              "KeySchema":[{"AttributeName":"id","KeyType":"HASH"}]}""";
     private static final String REQUEST =
-            "{\"S3BucketSource\":{\"S3Bucket\":\"mine\"},\"InputFormat\":\"CSV\",\"TableCreationParameters\":" + TABLE + "}";
+            "{\"S3BucketSource\":{\"S3Bucket\":\"mine\"},\"InputFormat\":\"CSV\",\"TableCreationParameters\":" + TABLE
+                    + "}";
 
     private final InMemoryPool pool = new InMemoryPool();
     private final ImportDescription description = new ImportDescription(new Exchanges(pool, null, MODEL, "us-east-1"));

@@ -3,11 +3,16 @@ package dev.tepui.storage.archive.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.amazon.ion.IonReader;
+import com.amazon.ion.IonWriter;
+import com.amazon.ion.system.IonBinaryWriterBuilder;
+import com.amazon.ion.system.IonReaderBuilder;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -17,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -122,6 +128,83 @@ class ItemReaderTest {
         assertThat(read(named, "1;a\n2;c")).isEqualTo("id=1 name=a | id=2 name=c");
         InputFormat spaced = new InputFormat.Csv(new CsvOptions(' ', null, List.of("id"), OPTIONS.attributes()));
         assertThat(read(spaced, "id name\n1 a,b\n")).isEqualTo("id=1 name=a,b");
+    }
+
+    @Test
+    void shouldRejectAHeaderThatIsNotUtf8() {
+        assertThatThrownBy(() -> read(CSV, "id,Größe\n1,a", Charset.forName("windows-1252")))
+                .hasMessage("Line 1: field 2 is not in UTF-8; save the file as \"CSV UTF-8\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void shouldReportEveryLineThatAnUnclosedQuoteSwallows(String end) throws IOException {
+        String advice = " are not imported; close it, and double each quote inside a quoted field | ";
+        String swallowed = ": the line was read as part of the quoted field that begins in line 2";
+
+        assertThat(read(CSV, String.join(end, "id,name", "1,\"Ann", "2,Bob", "", "3,\"Cy\"", "4,Di")))
+                .isEqualTo("Line 2: a quote is not closed, so lines 2 to 5" + advice + "Line 3" + swallowed
+                        + " | Line 5" + swallowed + " | id=4 name=Di");
+        assertThat(read(CSV, String.join(end, "id,name", "1,\"Ann", "2,Bob", "")))
+                .isEqualTo("Line 2: a quote is not closed, so lines 2 to 3" + advice + "Line 3" + swallowed);
+    }
+
+    @Test
+    void shouldExplainAnUnnamedFirstColumn() throws IOException {
+        assertThat(read(CSV, ",id,name\n0,1,Ann"))
+                .isEqualTo("Line 2: field 1 has no column name; name column 1 in the header, or remove it"
+                        + " (pandas writes its index there unless you pass index=False)");
+    }
+
+    @Test
+    void shouldNameTheAttributeThatIsNotDynamoDbJson() throws IOException {
+        assertThat(read(JSON, "{\"id\":1}"))
+                .startsWith("Attribute id is plain JSON.")
+                .endsWith("convert the file");
+        assertThat(read(JSON, "{\"Item\":{\"id\":{\"N\":\"1\"},\"name\":\"Ann\"}}"))
+                .startsWith("Attribute name is plain JSON.");
+        assertThat(read(JSON, "{\"Item\":{\"address\":{\"city\":\"Berlin\"}}}"))
+                .startsWith("Attribute address is plain JSON.");
+        assertThat(read(JSON, "{\"Item\":{\"a\":{\"M\":{\"b\":{\"L\":[{\"S\":\"\"},{\"N\":2}]}}}}}"))
+                .isEqualTo("Attribute a.b[1]: the value of N must be a number in quotes, as in {\"N\": \"2\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReadIonUpToTheLastByteOfAnItemInAListOfAnyLength(boolean isBinary) throws IOException {
+        // The name, the list and 204,798 nulls take 409,600 bytes.
+        String full = "{Item:{a:[" + "null,".repeat(204_798) + "]}},";
+        String text = "{Item:{a:\"" + "x".repeat(400_000) + "\"}},";
+        String file = "[" + full + full.replace("{a:", "{ab:") + text.repeat(10) + "]";
+
+        ItemReader reader = ION.open(new ByteArrayInputStream(ion(file, isBinary)));
+
+        assertThat(reader.next().problem()).isNull();
+        assertThat(reader.next().problem()).isEqualTo("Item size has exceeded the maximum allowed size");
+        for (int i = 0; i < 10; i++) {
+            assertThat(reader.next().attributes()).containsOnlyKeys("a");
+        }
+        assertThat(reader.next()).isNull();
+    }
+
+    @Test
+    void shouldRejectASymbolTableThatGrowsWithoutEnd() throws IOException {
+        String append = "$ion_symbol_table::{imports:$ion_symbol_table,symbols:[\"%d" + "x".repeat(500_000) + "\"]} 1 ";
+        String file = IntStream.range(0, 40).mapToObj(append::formatted).collect(Collectors.joining());
+
+        assertThatThrownBy(() -> read(ION, file)).hasMessageContaining("symbol table takes more than 16 MiB");
+    }
+
+    private static byte[] ion(String text, boolean isBinary) throws IOException {
+        if (!isBinary) {
+            return text.getBytes(StandardCharsets.UTF_8);
+        }
+        ByteArrayOutputStream binary = new ByteArrayOutputStream();
+        try (IonWriter writer = IonBinaryWriterBuilder.standard().build(binary);
+                IonReader reader = IonReaderBuilder.standard().build(text)) {
+            writer.writeValues(reader);
+        }
+        return binary.toByteArray();
     }
 
     private static String read(InputFormat format, String file) throws IOException {

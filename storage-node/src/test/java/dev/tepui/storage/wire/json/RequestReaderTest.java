@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,48 @@ class RequestReaderTest {
         JsonText out = new JsonText();
         ItemJson.write(out, attributes);
         assertThat(new String(out.toBytes(), StandardCharsets.UTF_8)).isEqualTo(item.replace("1.50", "1.5"));
+    }
+
+    @Test
+    void shouldStopAtTheFirstElementBeyond400Kb() {
+        // The name, the list and 204,798 booleans take 409,600 bytes.
+        String full = HEAD + "{\"L\":[" + "{\"BOOL\":true},".repeat(204_797) + "{\"BOOL\":true}";
+
+        assertThat(read("PutItem", full + "]}}}").has("Item")).isTrue();
+        assertThat(refuse("PutItem", full + ",{\"BOOL\":true}, the parser never gets here"))
+                .hasMessage("Item size has exceeded the maximum allowed size");
+    }
+
+    @Test
+    void shouldReserveMemoryForParsedObjectsButNotForAnOrdinaryRequest() {
+        assertThat(reserved(HEAD + "{\"S\":\"" + "x".repeat(100_000) + "\"}}}")).isZero();
+        assertThat(reserved(HEAD + "{\"L\":[" + "{\"M\":{\"a\":{\"N\":\"1\"}}},".repeat(4000) + "{}]}}}"))
+                .isGreaterThan(1_000_000);
+    }
+
+    @Test
+    void shouldPackALargeItemWithoutChangingIt() {
+        String item =
+                "{\"a\":{\"L\":[" + "{\"N\":\"-1.5\"},".repeat(70_000) + "{\"M\":{}}]},\"ss\":{\"SS\":[\"y\",\"x\"]}}";
+        Structure request = read("PutItem", "{\"TableName\":\"orders\",\"Item\":" + item + "}");
+
+        Map<String, AttributeValue> packed =
+                RequestReader.attributes(request, request.shape().require("Item"));
+        JsonText out = new JsonText();
+        ItemJson.write(out, packed);
+
+        assertThat(packed).isInstanceOf(PackedAttributes.class);
+        assertThat(packed.get("ss")).isEqualTo(new AttributeValue.SS(List.of("y", "x")));
+        assertThat(packed.containsKey("b")).isFalse();
+        assertThat(new String(out.toBytes(), StandardCharsets.UTF_8))
+                .isEqualTo(item.replace("\"y\",\"x\"", "\"x\",\"y\""));
+    }
+
+    private static long reserved(String putItem) {
+        byte[] body = putItem.getBytes(StandardCharsets.UTF_8);
+        AtomicLong reserved = new AtomicLong();
+        RequestReader.read(MODEL.input("PutItem"), body, body.length, new ParsedMemory(reserved::addAndGet));
+        return reserved.get();
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.tepui.storage.api.dax.cbor;
 
+import dev.tepui.storage.model.item.ItemSize;
+import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.HeapSize;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -21,8 +25,8 @@ public final class CborReader {
     /** Expressions are deep: each AND holds another one. Items must be a lot flatter. */
     private static final int LEVELS_MAX = 1000;
 
-    /** An item cannot have so many, since each takes a byte. In memory they take up to 60 times as much. */
-    private static final int VALUES_MAX = 1 << 20;
+    /** More heap than the values of any valid item take: 82,000 nested maps of one entry need 21 MiB. */
+    private static final int HEAP_MAX_BYTES = 22 << 20;
 
     /** Numbers that DynamoDB can keep take 53 bytes; the time for a number grows with the square of its length. */
     private static final int NUMBER_MAX_BYTES = 128;
@@ -40,17 +44,28 @@ public final class CborReader {
     private static final byte END = (byte) 0xFF;
 
     private final ByteBuffer in;
+    private final ParsedMemory memory;
     private int levels;
-    private int values;
+    private long heapBytes;
 
-    /** Reads {@code bytes}, which hold whole values. */
+    /** Reads {@code bytes}, which hold whole values. The caller has checked that they are few. */
     public CborReader(byte[] bytes) {
-        in = ByteBuffer.wrap(bytes);
+        this(bytes, ParsedMemory.unlimited());
     }
 
-    /** All values that {@code bytes} hold. */
+    private CborReader(byte[] bytes, ParsedMemory memory) {
+        this.in = ByteBuffer.wrap(bytes);
+        this.memory = memory;
+    }
+
+    /** All values that {@code bytes} hold. The caller has checked that they are few. */
     public static List<Object> readAll(byte[] bytes) {
-        CborReader reader = new CborReader(bytes);
+        return readAll(bytes, ParsedMemory.unlimited());
+    }
+
+    /** All values that {@code bytes} hold, charged to {@code memory}. */
+    public static List<Object> readAll(byte[] bytes, ParsedMemory memory) {
+        CborReader reader = new CborReader(bytes, memory);
         List<Object> values = new ArrayList<>();
         while (reader.in.hasRemaining()) {
             values.add(reader.next());
@@ -76,9 +91,7 @@ public final class CborReader {
         if (++levels > LEVELS_MAX) {
             throw new CborException("more than " + LEVELS_MAX + " values are in each other");
         }
-        if (++values > VALUES_MAX) {
-            throw new CborException("more than " + VALUES_MAX + " values are in one");
-        }
+        long before = heapBytes;
         int head = in.get() & 0xFF;
         int type = head >> 5;
         int info = head & 31;
@@ -93,7 +106,29 @@ public final class CborReader {
             default -> simple(info);
         };
         levels--;
+        // The parts of a number are garbage once it has been made.
+        charge(heapOf(value) - (value instanceof Number ? heapBytes - before : 0));
         return value;
+    }
+
+    /** The heap of a value without the values in it. */
+    private static long heapOf(Object value) {
+        return HeapSize.ELEMENT
+                + switch (value) {
+                    case null -> 0;
+                    case Boolean shared -> 0;
+                    case List<?> list -> HeapSize.LIST;
+                    case Map<?, ?> map -> HeapSize.MAP + (long) map.size() * (HeapSize.ENTRY - HeapSize.SCALAR);
+                    default -> HeapSize.SCALAR;
+                };
+    }
+
+    private void charge(long bytes) {
+        heapBytes += bytes;
+        if (heapBytes > HEAP_MAX_BYTES) {
+            throw ApiError.validation(ItemSize.TOO_LARGE);
+        }
+        memory.add(bytes);
     }
 
     /** 64 bits without a sign. */

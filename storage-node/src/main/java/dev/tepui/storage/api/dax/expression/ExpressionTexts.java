@@ -3,6 +3,7 @@ package dev.tepui.storage.api.dax.expression;
 import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.api.dax.cbor.CborReader;
 import dev.tepui.storage.wire.json.JsonText;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import java.util.List;
 
 /**
@@ -15,6 +16,15 @@ public final class ExpressionTexts {
     private static final Long FORMAT = 1L;
 
     private final Placeholders placeholders = new Placeholders();
+    private final ParsedMemory memory;
+
+    /** The heap of the trees and values that are held until {@link #write}. */
+    private long heldBytes;
+
+    /** {@code memory} is charged for the expressions while they are translated. */
+    public ExpressionTexts(ParsedMemory memory) {
+        this.memory = memory;
+    }
 
     /** A condition, filter or key condition. */
     public String condition(byte[] expression) {
@@ -37,6 +47,8 @@ public final class ExpressionTexts {
     /** Adds what the expressions' placeholders stand for to the request's object. */
     public void write(JsonText request) {
         placeholders.write(request);
+        memory.release(heldBytes);
+        heldBytes = 0;
     }
 
     private TreeText text(List<?> parts) {
@@ -44,8 +56,10 @@ public final class ExpressionTexts {
     }
 
     /** The format, the tree, and the values of those that may have them. */
-    private static List<?> parts(byte[] expression, int size) {
-        List<Object> all = CborReader.readAll(expression);
+    private List<?> parts(byte[] expression, int size) {
+        long before = memory.usedBytes();
+        List<Object> all = CborReader.readAll(expression, memory);
+        heldBytes += memory.usedBytes() - before;
         List<?> parts = all.size() == 1 ? list(all.getFirst()) : List.of();
         if (parts.size() != size || !FORMAT.equals(parts.getFirst())) {
             throw new CborException("an expression has another format than " + FORMAT);

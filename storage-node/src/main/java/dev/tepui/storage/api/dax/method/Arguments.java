@@ -7,6 +7,9 @@ import java.util.Map;
 
 /** Takes what a client has sent for what the protocol has in its place; {@link CborException} when it is not that. */
 final class Arguments {
+    /** Several times the longest key of an index with the key of its table. */
+    private static final int KEY_MAX_BYTES = 32 * 1024;
+
     private Arguments() {}
 
     /** A name: most come as bytes, those in maps and lists as texts. */
@@ -16,6 +19,15 @@ final class Arguments {
 
     static byte[] bytes(Object value) {
         return as(byte[].class, value);
+    }
+
+    /** The bytes of a key. They are parsed without accounting, so their length is limited. */
+    static byte[] key(Object value) {
+        byte[] key = bytes(value);
+        if (key.length > KEY_MAX_BYTES) {
+            throw new CborException("a key has more than " + KEY_MAX_BYTES + " bytes");
+        }
+        return key;
     }
 
     static long number(Object value) {

@@ -30,7 +30,7 @@ final class BatchGetItem implements Method {
             views.put(name, write(table, Arguments.list(wanted, 3), request.name(name)));
         });
         request.endObject();
-        Options.read(arguments.get(1)).write(request);
+        Options.read(arguments.get(1)).write(request, names);
         request.endObject();
         return (answer, out) -> write(answer, views, out);
     }

@@ -35,7 +35,7 @@ final class BatchWriteItem implements Method {
             write(table, Arguments.list(writes), request.name(name));
         });
         request.endObject();
-        Options.read(arguments.get(1)).write(request);
+        Options.read(arguments.get(1)).write(request, names);
         request.endObject();
         return (answer, out) -> write(answer, tables, out);
     }

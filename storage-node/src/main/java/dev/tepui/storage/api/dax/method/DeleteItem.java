@@ -18,7 +18,7 @@ final class DeleteItem implements Method {
     @Override
     public Result request(List<Object> arguments, Names names, JsonText request) {
         NamedTable table = NamedTable.beginWithKey(arguments, names, request);
-        Options.read(arguments.get(2)).write(request);
+        Options.read(arguments.get(2)).write(request, names);
         request.endObject();
         return new WriteResult(table, false);
     }

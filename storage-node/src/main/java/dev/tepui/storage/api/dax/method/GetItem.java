@@ -22,7 +22,7 @@ final class GetItem implements Method {
     @Override
     public Result request(List<Object> arguments, Names names, JsonText request) {
         NamedTable table = NamedTable.beginWithKey(arguments, names, request);
-        ItemView view = new ItemView(table, Options.read(arguments.get(2)).write(request));
+        ItemView view = new ItemView(table, Options.read(arguments.get(2)).write(request, names));
         request.endObject();
         return (answer, out) -> {
             out.beginMap();

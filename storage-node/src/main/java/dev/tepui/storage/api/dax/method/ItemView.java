@@ -18,7 +18,7 @@ record ItemView(NamedTable table, ProjectedPaths projection) {
         if (projectionOrNull == null) {
             return new ItemView(table, null);
         }
-        ExpressionTexts texts = new ExpressionTexts();
+        ExpressionTexts texts = new ExpressionTexts(table.memory());
         ProjectedPaths projection = texts.projection(Arguments.bytes(projectionOrNull));
         request.member("ProjectionExpression", projection.expression());
         texts.write(request);

@@ -8,6 +8,7 @@ import dev.tepui.storage.api.dax.value.KeySchema;
 import dev.tepui.storage.api.dax.value.Values;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.wire.json.JsonText;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,11 @@ import java.util.Map;
  *
  * @param name the table's name or ARN, as the client has it; answers repeat it
  */
-public record NamedTable(String name, KeySchema keys, AttributeLists lists) {
+public record NamedTable(String name, KeySchema keys, AttributeLists lists, ParsedMemory memory) {
     /** The table that a request names; throws the {@code ApiError} when there is none. */
     static NamedTable of(Object nameInRequest, Names names) {
         String name = Arguments.name(nameInRequest);
-        return new NamedTable(name, names.keysOf(name), names.lists());
+        return new NamedTable(name, names.keysOf(name), names.lists(), names.memory());
     }
 
     /** Begins the request about one item: the first arguments are its table and its key. */
@@ -34,13 +35,13 @@ public record NamedTable(String name, KeySchema keys, AttributeLists lists) {
 
     /** A key's attributes by name. */
     Map<String, Object> readKey(Object key) {
-        return KeyBytes.read(keys, Arguments.bytes(key));
+        return KeyBytes.read(keys, Arguments.key(key));
     }
 
     /** All attributes of an item by name. */
     Map<String, Object> readItem(Object key, Object attributes) {
         Map<String, Object> item = new LinkedHashMap<>(readKey(key));
-        item.putAll(ItemBytes.read(Arguments.bytes(attributes), lists));
+        item.putAll(ItemBytes.read(Arguments.bytes(attributes), lists, memory));
         return item;
     }
 

@@ -40,8 +40,8 @@ record Options(Map<String, Object> byNumber) {
     }
 
     /** As below, for a request that has no other expressions and reads no pages. */
-    ProjectedPaths write(JsonText request) {
-        return write(request, new ExpressionTexts(), null);
+    ProjectedPaths write(JsonText request, Names names) {
+        return write(request, new ExpressionTexts(names.memory()), null);
     }
 
     /**
@@ -73,7 +73,7 @@ record Options(Map<String, Object> byNumber) {
                 case "6" -> request.member("ReturnItemCollectionMetrics", name(value, METRICS));
                 case RETURN_VALUES -> request.member("ReturnValues", name(value, RETURNED_VALUES));
                 case "8" -> request.member("UpdateExpression", texts.update(Arguments.bytes(value)));
-                case "9" -> Values.toJson(startKey(Arguments.bytes(value), keys), request.name("ExclusiveStartKey"));
+                case "9" -> Values.toJson(startKey(Arguments.key(value), keys), request.name("ExclusiveStartKey"));
                 case "10" -> request.member("FilterExpression", texts.condition(Arguments.bytes(value)));
                 case INDEX_NAME -> request.member("IndexName", Arguments.name(value));
                 case "13" -> request.member("Limit", Arguments.number(value));

@@ -21,7 +21,7 @@ final class PutItem implements Method {
         NamedTable table = NamedTable.of(arguments.get(0), names);
         request.beginObject().member("TableName", table.name()).name("Item");
         Values.toJson(table.readItem(arguments.get(1), arguments.get(2)), request);
-        Options.read(arguments.get(3)).write(request);
+        Options.read(arguments.get(3)).write(request, names);
         request.endObject();
         return new WriteResult(table, false);
     }

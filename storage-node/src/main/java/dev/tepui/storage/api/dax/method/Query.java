@@ -20,7 +20,7 @@ final class Query implements Method {
     @Override
     public Result request(List<Object> arguments, Names names, JsonText request) {
         NamedTable table = NamedTable.of(arguments.get(0), names);
-        ExpressionTexts texts = new ExpressionTexts();
+        ExpressionTexts texts = new ExpressionTexts(names.memory());
         Options options = Options.read(arguments.get(2));
         request.beginObject()
                 .member("TableName", table.name())

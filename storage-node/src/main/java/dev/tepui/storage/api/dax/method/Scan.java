@@ -22,7 +22,7 @@ final class Scan implements Method {
         NamedTable table = NamedTable.of(arguments.get(0), names);
         Options options = Options.read(arguments.get(1));
         request.beginObject().member("TableName", table.name());
-        ItemView view = new ItemView(table, options.write(request, new ExpressionTexts(), table.keys()));
+        ItemView view = new ItemView(table, options.write(request, new ExpressionTexts(names.memory()), table.keys()));
         request.endObject();
         return new Page(view, options.hasIndex());
     }

@@ -35,7 +35,7 @@ final class TransactGetItems implements Method {
             request.endObject().endObject();
         }
         request.endArray();
-        Options.read(arguments.get(3)).write(request);
+        Options.read(arguments.get(3)).write(request, names);
         request.endObject();
         return (answer, out) -> write(answer, views, out);
     }

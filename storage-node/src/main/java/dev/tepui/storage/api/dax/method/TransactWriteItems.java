@@ -55,7 +55,7 @@ final class TransactWriteItems implements Method {
             tables.add(writeAction(action, names, request));
         }
         request.endArray();
-        Options.read(arguments.getLast()).write(request);
+        Options.read(arguments.getLast()).write(request, names);
         request.endObject();
         return new Written(tables);
     }
@@ -79,7 +79,7 @@ final class TransactWriteItems implements Method {
         } else {
             Values.toJson(table.readKey(action.get(Part.KEY)), request.name("Key"));
         }
-        ExpressionTexts texts = new ExpressionTexts();
+        ExpressionTexts texts = new ExpressionTexts(names.memory());
         if (action.get(Part.CONDITION) != null) {
             request.member("ConditionExpression", texts.condition(Arguments.bytes(action.get(Part.CONDITION))));
         }

@@ -19,7 +19,7 @@ final class UpdateItem implements Method {
     public Result request(List<Object> arguments, Names names, JsonText request) {
         NamedTable table = NamedTable.beginWithKey(arguments, names, request);
         Options options = Options.read(arguments.get(2));
-        options.write(request);
+        options.write(request, names);
         request.endObject();
         return new WriteResult(table, options.returnsOnlyUpdated());
     }

@@ -4,6 +4,7 @@ import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.api.dax.cbor.CborReader;
 import dev.tepui.storage.api.dax.cbor.CborWriter;
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +23,11 @@ public final class ItemBytes {
      * @throws CborException when {@code attributes} is something else
      * @throws UnknownListException see there
      */
-    public static Map<String, Object> read(byte[] attributes, AttributeLists lists) {
-        List<Object> values = CborReader.readAll(attributes);
+    public static Map<String, Object> read(byte[] attributes, AttributeLists lists, ParsedMemory memory) {
+        long before = memory.usedBytes();
+        List<Object> values = CborReader.readAll(attributes, memory);
+        // The caller translates each item to JSON before it reads the next.
+        memory.release(memory.usedBytes() - before);
         if (values.isEmpty() || !(values.getFirst() instanceof Long number)) {
             throw new CborException("attributes begin with the number of their list");
         }

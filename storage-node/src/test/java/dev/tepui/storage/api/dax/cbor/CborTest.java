@@ -71,8 +71,11 @@ class CborTest {
 
     @Test
     void shouldRefuseWhatTakesALotOfMemory() {
-        assertThat(one("9f" + "a0".repeat((1 << 20) - 1) + "ff")).isInstanceOf(List.class);
-        assertThatThrownBy(() -> one("9f" + "a0".repeat(1 << 20) + "ff")).hasMessageContaining("1048576");
+        // The most empty maps and empty strings that fit into an item.
+        assertThat(one("9f" + "a0".repeat(102_400) + "ff")).isInstanceOf(List.class);
+        assertThat(one("9f" + "60".repeat(409_600) + "ff")).isInstanceOf(List.class);
+        assertThatThrownBy(() -> one("9f" + "a0".repeat(200_000) + "ff"))
+                .hasMessage("Item size has exceeded the maximum allowed size");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ApiError.CancellationReason;
 import dev.tepui.storage.wire.error.ApiError.Type;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -140,7 +141,7 @@ class ErrorsTest {
     private static List<Object> told(ApiError error) {
         CborWriter out = new CborWriter();
         KeySchema keys = new KeySchema(new AttributeDefinition("id", KeyType.S), null);
-        NamedTable table = new NamedTable("orders", keys, new OneList());
+        NamedTable table = new NamedTable("orders", keys, new OneList(), ParsedMemory.unlimited());
         Errors.write(error, "REQUEST", List.of(table, table, table), out);
         return CborReader.readAll(out.toBytes());
     }

@@ -16,6 +16,7 @@ import dev.tepui.storage.model.expression.UpdateParser;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.wire.json.JsonText;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Shape;
@@ -39,7 +40,7 @@ class ExpressionTextsPropertyTest {
         int read = 0;
         for (int i = 0; i < ROUNDS; i++) {
             Condition condition = random.condition(4);
-            ExpressionTexts texts = new ExpressionTexts();
+            ExpressionTexts texts = new ExpressionTexts(ParsedMemory.unlimited());
 
             String text = texts.condition(ClientExpressions.of(condition));
 
@@ -53,7 +54,7 @@ class ExpressionTextsPropertyTest {
         int read = 0;
         for (int i = 0; i < ROUNDS; i++) {
             Update update = random.updateExpression();
-            ExpressionTexts texts = new ExpressionTexts();
+            ExpressionTexts texts = new ExpressionTexts(ParsedMemory.unlimited());
 
             String text = texts.update(ClientExpressions.of(update));
 
@@ -70,7 +71,7 @@ class ExpressionTextsPropertyTest {
                 paths.add(random.path());
             }
             Map<String, AttributeValue> item = random.item();
-            ExpressionTexts texts = new ExpressionTexts();
+            ExpressionTexts texts = new ExpressionTexts(ParsedMemory.unlimited());
 
             ProjectedPaths projected = texts.projection(ClientExpressions.of(paths));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.wire.json.JsonText;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Expressions as the clients for Java and JavaScript send them. */
 class ExpressionTextsTest {
-    private final ExpressionTexts texts = new ExpressionTexts();
+    private final ExpressionTexts texts = new ExpressionTexts(ParsedMemory.unlimited());
 
     @ParameterizedTest
     @CsvFileSource(resources = "/golden/dax/expressions.txt", delimiter = '|', maxCharsPerColumn = 1000)

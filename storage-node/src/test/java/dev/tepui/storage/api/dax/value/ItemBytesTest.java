@@ -11,6 +11,7 @@ import dev.tepui.storage.model.item.RandomItems;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.wire.json.ParsedMemory;
 import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,9 +42,11 @@ class ItemBytesTest {
 
         assertThat(HEX.formatHex(written)).isEqualTo("02c48220187d");
         assertThat(HEX.formatHex(write(Map.of("id", id)))).isEqualTo("01");
-        assertThat(ApiItems.read(ItemBytes.read(written, lists))).isEqualTo(Map.of("total", total));
+        assertThat(ApiItems.read(ItemBytes.read(written, lists, ParsedMemory.unlimited())))
+                .isEqualTo(Map.of("total", total));
         byte[] ofJavaScript = HEX.parseHex("02fb4029000000000000");
-        assertThat(ApiItems.read(ItemBytes.read(ofJavaScript, lists))).isEqualTo(Map.of("total", total));
+        assertThat(ApiItems.read(ItemBytes.read(ofJavaScript, lists, ParsedMemory.unlimited())))
+                .isEqualTo(Map.of("total", total));
     }
 
     @Test
@@ -53,7 +56,7 @@ class ItemBytesTest {
             Map<String, AttributeValue> item = new TreeMap<>(random.item().attributes());
             item.put("id", random.value(0));
 
-            Map<String, Object> read = ItemBytes.read(write(item), lists);
+            Map<String, Object> read = ItemBytes.read(write(item), lists, ParsedMemory.unlimited());
 
             item.remove("id");
             assertThat(ApiItems.print(ApiItems.read(read))).isEqualTo(ApiItems.print(item));
@@ -66,6 +69,7 @@ class ItemBytesTest {
     void shouldRefuseWhatDoesNotFitTheList(String hex) {
         lists.number(List.of("total"));
 
-        assertThatThrownBy(() -> ItemBytes.read(HEX.parseHex(hex), lists)).isInstanceOf(CborException.class);
+        assertThatThrownBy(() -> ItemBytes.read(HEX.parseHex(hex), lists, ParsedMemory.unlimited()))
+                .isInstanceOf(CborException.class);
     }
 }
