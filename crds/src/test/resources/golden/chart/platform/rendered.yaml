@@ -170,6 +170,10 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get]
+  # Whether the pod and the ServiceAccount of a client's token still exist. Reviews are not stored.
+  - apiGroups: [authentication.k8s.io]
+    resources: [tokenreviews]
+    verbs: [create]
   # Which zones there are.
   - apiGroups: [""]
     resources: [nodes]

@@ -160,6 +160,7 @@ class ChartTest {
                         "core pods get,create,patch,delete",
                         "core namespaces get",
                         "core persistentvolumes get",
+                        "authentication.k8s.io tokenreviews create",
                         "core nodes list",
                         "core events create,patch",
                         "authorization.k8s.io localsubjectaccessreviews create",

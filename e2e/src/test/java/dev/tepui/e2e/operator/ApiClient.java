@@ -56,6 +56,13 @@ final class ApiClient {
                 .build());
     }
 
+    JsonNode post(String path, String json) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(url + path))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(json))
+                .build());
+    }
+
     void delete(String path) throws IOException, InterruptedException {
         send(HttpRequest.newBuilder(URI.create(url + path)).DELETE().build());
     }

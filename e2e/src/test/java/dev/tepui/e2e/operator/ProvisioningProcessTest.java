@@ -363,6 +363,7 @@ class ProvisioningProcessTest {
         RightsChecks rights = new RightsChecks(operator, client);
         rights.tellsWhatRolesAllow();
         rights.refusesStrangersAndNonsense();
+        rights.rejectsTokensOfDeletedPodsAndServiceAccounts();
     }
 
     @ParameterizedTest

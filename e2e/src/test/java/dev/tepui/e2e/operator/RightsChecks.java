@@ -17,6 +17,7 @@ import java.util.List;
 final class RightsChecks {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RIGHTS = "/provisioning/v1/namespaces/shop/pools/default/rights";
+    private static final String TOKENS = "/provisioning/v1/namespaces/shop/pools/default/tokenreviews";
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/namespaces/shop/";
     private static final String APPLICATION = "system:serviceaccount:front:web";
 
@@ -122,6 +123,53 @@ final class RightsChecks {
                         "read tables/items customers"))
                 .as("who may see everything does not see items")
                 .containsExactly(true, true, false);
+    }
+
+    void rejectsTokensOfDeletedPodsAndServiceAccounts() throws Exception {
+        String account = "/api/v1/namespaces/shop/serviceaccounts/leaked";
+        String pod = "/api/v1/namespaces/shop/pods/leaked";
+        operator.api().apply(account, "{apiVersion: v1, kind: ServiceAccount, metadata: {name: leaked}}");
+        operator.api().apply(pod, """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: leaked}
+                spec: {serviceAccountName: leaked, containers: [{name: app, image: app}]}
+                """);
+        String audience = "\"audiences\": [\"tepui.dev\"]";
+        String bound = token(
+                account,
+                audience + ", \"boundObjectRef\": {\"kind\": \"Pod\", \"apiVersion\": \"v1\", \"name\": \"leaked\"}");
+        String unbound = token(account, audience);
+        assertThat(isValid(bound)).isTrue();
+        assertThat(isValid(token(account, ""))).as("a token for the API server").isFalse();
+
+        operator.api().delete(pod);
+        // A real API server caches a successful review for ten seconds.
+        await().atMost(Duration.ofSeconds(60)).until(() -> !isValid(bound));
+        assertThat(isValid(unbound)).isTrue();
+
+        String unused = token(account, audience + ", \"expirationSeconds\": 700");
+        operator.api().delete(account);
+        await().atMost(Duration.ofSeconds(60)).until(() -> !isValid(unused));
+        assertThat(client.post(TOKENS, "{").status()).isEqualTo(422);
+        assertThat(client.send(client.request(TOKENS).POST(BodyPublishers.ofString("{}")))
+                        .status())
+                .isEqualTo(401);
+    }
+
+    private String token(String account, String spec) throws IOException, InterruptedException {
+        String request = "{\"apiVersion\": \"authentication.k8s.io/v1\", \"kind\": \"TokenRequest\", \"spec\": {%s}}";
+        return operator.api()
+                .post(account + "/token", request.formatted(spec))
+                .at("/status/token")
+                .asText();
+    }
+
+    private boolean isValid(String token) throws IOException, InterruptedException {
+        ProvisioningClient.Answer answer =
+                client.post(TOKENS, JSON.createObjectNode().put("token", token).toString());
+        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
+        return answer.body().at("/answers/0").asBoolean();
     }
 
     void refusesStrangersAndNonsense() throws Exception {

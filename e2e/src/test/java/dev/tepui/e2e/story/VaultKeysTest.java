@@ -35,7 +35,10 @@ class VaultKeysTest {
     private static final String MARKER = "nobody-may-read-this";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** The local cluster's API has no TokenReview, so its Vault knows ServiceAccounts in the other way. */
+    /**
+     * The local cluster's TokenReview reports too little for Vault, so its Vault knows ServiceAccounts in the other
+     * way.
+     */
     private static final String ROLE = "vault write auth/kubernetes/role/tepui role_type=jwt bound_audiences=vault"
             + " bound_subject=system:serviceaccount:shop:tepui user_claim=sub token_policies=tepui token_ttl=5m";
 

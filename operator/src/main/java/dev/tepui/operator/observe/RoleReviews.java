@@ -1,5 +1,8 @@
 package dev.tepui.operator.observe;
 
+import io.fabric8.kubernetes.api.model.authentication.TokenReview;
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
 import io.fabric8.kubernetes.api.model.authorization.v1.LocalSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.LocalSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
@@ -8,7 +11,10 @@ import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.util.List;
 
-/** Asks the API server what ServiceAccounts may do in a namespace. The reviews are answers, stored nowhere. */
+/**
+ * Asks the API server what ServiceAccounts may do in a namespace, and whether their tokens are valid. The reviews are
+ * answers, stored nowhere.
+ */
 public final class RoleReviews {
     private static final String ACCOUNTS = "system:serviceaccounts";
     private static final int TIMEOUT_MS = 2_000;
@@ -60,5 +66,17 @@ public final class RoleReviews {
                 .create(review);
         return answer.getStatus() != null
                 && Boolean.TRUE.equals(answer.getStatus().getAllowed());
+    }
+
+    /** Whether the API server accepts the token for that audience; throws as the client does when it is unavailable. */
+    public boolean isValid(String token, String audience) {
+        TokenReview review = new TokenReviewBuilder()
+                .withNewSpec()
+                .withToken(token)
+                .withAudiences(audience)
+                .endSpec()
+                .build();
+        TokenReviewStatus status = client.tokenReviews().create(review).getStatus();
+        return status != null && Boolean.TRUE.equals(status.getAuthenticated());
     }
 }

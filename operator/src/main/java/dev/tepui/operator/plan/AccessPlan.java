@@ -23,7 +23,7 @@ import java.util.function.IntFunction;
  */
 public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyProblem> problems) {
     /** What tokens for a pool must be made for. Those for the API server are none of its business. */
-    private static final String AUDIENCE = "tepui.dev";
+    public static final String AUDIENCE = "tepui.dev";
 
     /** @param random makes so many random bytes */
     public static AccessPlan of(ObservedAccess observed, Instant now, IntFunction<byte[]> random) {

@@ -2,8 +2,6 @@ package dev.tepui.operator.provisioning;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.AdminTokens;
 import dev.tepui.operator.observe.ClaimedTables;
@@ -11,7 +9,6 @@ import dev.tepui.operator.observe.RoleReviews;
 import dev.tepui.operator.observe.RoleReviews.Subject;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -19,37 +16,26 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jboss.logging.Logger;
 
 /** Where storage nodes ask what roles in Kubernetes allow their clients: they may not ask the API server. */
 @Singleton
 @Path("/provisioning/v1/namespaces/{namespace}/pools/{pool}/rights")
 public class RightsEndpoint {
-    private static final Logger LOG = Logger.getLogger(RightsEndpoint.class);
     private static final Pattern SERVICE_ACCOUNT = Pattern.compile("system:serviceaccount:([^:]+):([^:]+)");
     private static final String GROUP = "tepui.dev";
 
     /** As storage nodes ask at most. */
     private static final int QUESTIONS_MAX = 100;
 
-    /** Requests that the API server is asked for at a time; the reconcilers want to be heard, too. */
-    private static final int AT_A_TIME = 8;
-
-    /** A storage node does not wait longer than three. */
-    private static final long QUEUED_SECONDS = 2;
-
     private final AdminTokens tokens;
     private final ClaimedTables tables;
     private final RoleReviews reviews;
-    private final Semaphore turns = new Semaphore(AT_A_TIME, true);
+    private final ReviewQueue queue = new ReviewQueue("LocalSubjectAccessReview");
 
     public RightsEndpoint(AdminTokens tokens, ClaimedTables tables, RoleReviews reviews) {
         this.tokens = tokens;
@@ -83,14 +69,18 @@ public class RightsEndpoint {
             for (JsonNode question : asked) {
                 Optional<ResourceAttributes> wanted = wanted(names, question);
                 if (wanted.isEmpty()) {
-                    return unavailable("The operator does not know all Tables yet.");
+                    return ReviewQueue.unavailable("The operator does not know all Tables yet.");
                 }
                 questions.add(wanted.get());
             }
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return MemberRequest.error(MemberRequest.UNPROCESSABLE, "Validation", e.getMessage());
         }
-        return inTurn(subject, namespace, questions);
+        return queue.respond(
+                names,
+                () -> questions.stream()
+                        .map(question -> reviews.isAllowed(subject, namespace, question))
+                        .toList());
     }
 
     private static Subject subject(String user) {
@@ -113,31 +103,5 @@ public class RightsEndpoint {
                 ? tables.resourceOf(pool, question.get("table").asText())
                         .map(name -> wanted.withName(name).build())
                 : Optional.of(wanted.build());
-    }
-
-    private Response inTurn(Subject subject, String namespace, List<ResourceAttributes> questions) {
-        try {
-            if (!turns.tryAcquire(QUEUED_SECONDS, TimeUnit.SECONDS)) {
-                return unavailable("Too many storage nodes ask at the same time.");
-            }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            return unavailable("The operator is stopping.");
-        }
-        try {
-            ObjectNode body = MemberRequest.JSON.createObjectNode();
-            ArrayNode answers = body.putArray("answers");
-            questions.forEach(question -> answers.add(reviews.isAllowed(subject, namespace, question)));
-            return MemberRequest.answer(HttpURLConnection.HTTP_OK, body);
-        } catch (KubernetesClientException e) {
-            LOG.warnf("the API server does not say what %s may do: %s", subject, e.getMessage());
-            return unavailable("The API server does not say what roles allow.");
-        } finally {
-            turns.release();
-        }
-    }
-
-    private static Response unavailable(String message) {
-        return MemberRequest.error(HttpURLConnection.HTTP_UNAVAILABLE, "Unavailable", message);
     }
 }

@@ -18,6 +18,7 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.provisioning.OperatorReviews;
+import dev.tepui.storage.pool.provisioning.TokenReviews;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -57,7 +58,12 @@ final class AccessControl {
                     operatorOrNull == null ? AccessReviews.NONE : new OperatorReviews(operatorOrNull),
                     new MemberRights(this::others, pool.consensus().messenger()),
                     scheduler,
-                    file);
+                    file,
+                    pool.placements()::poolVersion);
+        }
+
+        private TokenReviews tokenReviews() {
+            return operatorOrNull == null ? TokenReviews.NONE : new OperatorReviews(operatorOrNull);
         }
 
         private List<String> others() {
@@ -82,7 +88,7 @@ final class AccessControl {
         this.poolMillis = poolMillis;
         this.file = open(settings);
         this.rights = roles.rights(scheduler);
-        LoginRequests logins = new LoginRequests(file, this::epochMillis);
+        LoginRequests logins = new LoginRequests(file, roles.tokenReviews(), this::epochMillis);
         this.access = new Access(
                 new Access.Parts(
                         file,

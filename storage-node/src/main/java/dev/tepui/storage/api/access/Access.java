@@ -116,19 +116,21 @@ public final class Access {
      * @param asked answers him
      * @throws ApiError that tells him to slow down, when he has failed too often
      */
-    public Logins.Answer logIn(
+    public CompletionStage<Logins.Answer> logIn(
             Supplier<RequestHead> head,
             Caller stranger,
             String action,
             String requestId,
-            Supplier<Logins.Answer> asked) {
+            Supplier<CompletionStage<Logins.Answer>> asked) {
         limit.check(stranger.address(), () -> LOGIN);
-        Logins.Answer answer = asked.get();
-        if (answer.principal() == null) {
-            limit.failed(stranger.address(), LOGIN, LOGIN_FAILED);
-        }
-        audit.write(new AuditLog.Login(stranger, action, requestId, head.get().header("user-agent"), answer));
-        return answer;
+        String userAgent = head.get().header("user-agent");
+        return asked.get().thenApply(answer -> {
+            if (answer.principal() == null) {
+                limit.failed(stranger.address(), LOGIN, LOGIN_FAILED);
+            }
+            audit.write(new AuditLog.Login(stranger, action, requestId, userAgent, answer));
+            return answer;
+        });
     }
 
     /** One request on its way in. One thread at a time. */

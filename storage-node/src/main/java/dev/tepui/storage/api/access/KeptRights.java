@@ -1,5 +1,10 @@
 package dev.tepui.storage.api.access;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Right;
 import dev.tepui.storage.pool.placement.Scheduler;
@@ -26,6 +31,7 @@ public final class KeptRights {
     private static final String HEAD = "rights/1";
     private static final String ALL_TABLES = "*";
     private static final int PARTS = 5;
+    private static final String DENIED = " denied";
 
     /** One file for all that applications ask for when they start. */
     private static final long GATHERED_MILLIS = 2_000;
@@ -38,10 +44,11 @@ public final class KeptRights {
     private final Scheduler scheduler;
     private final Executor disk;
     private final AtomicBoolean isPlanned = new AtomicBoolean();
+    private final AtomicBoolean isQueued = new AtomicBoolean();
     private volatile long writtenAtMillis;
 
-    /** A right that somebody had {@code ageMillis} ago. */
-    record Held(String namespace, String serviceAccount, Grant grant, long ageMillis) {}
+    /** A permission that was granted or denied {@code ageMillis} ago. */
+    record Held(String namespace, String serviceAccount, Grant grant, boolean allowed, long ageMillis) {}
 
     /**
      * Touches nothing yet.
@@ -87,15 +94,26 @@ public final class KeptRights {
         }
     }
 
+    /** Rewrites the file without the usual delay: a restart must not lose a revocation. */
+    void replaceNow(Supplier<List<Held>> rights) {
+        if (isQueued.compareAndSet(false, true)) {
+            disk.execute(() -> write(rights));
+        }
+    }
+
     private synchronized void write(Supplier<List<Held>> rights) {
         isPlanned.set(false);
+        isQueued.set(false);
         writtenAtMillis = scheduler.nowMillis();
         long now = epochMillis.getAsLong();
         StringBuilder text = new StringBuilder(HEAD).append('\n');
-        rights.get().forEach(right -> text.append(line(right, now)).append('\n'));
+        rights.get()
+                .forEach(right -> text.append(line(right, now))
+                        .append(right.allowed() ? "" : DENIED)
+                        .append('\n'));
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(temporary, text);
+            Files.writeString(temporary, text, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException refused) {
             LOG.warn("cannot keep what roles allow for the next start: {}", refused.toString());
@@ -114,13 +132,14 @@ public final class KeptRights {
     }
 
     private Held parse(String line) {
+        boolean allowed = !line.endsWith(DENIED) || line.split(" ").length == PARTS;
         String[] parts = line.split(" ");
-        if (parts.length != PARTS) {
+        if (parts.length != (allowed ? PARTS : PARTS + 1)) {
             throw new IllegalArgumentException(line);
         }
         Grant grant = new Grant(Right.valueOf(parts[3]), parts[4].equals(ALL_TABLES) ? null : parts[4]);
         // A clock that went back makes nothing younger than now.
         long age = Math.max(0, epochMillis.getAsLong() - Long.parseLong(parts[0]));
-        return new Held(parts[1], parts[2], grant, age);
+        return new Held(parts[1], parts[2], grant, allowed, age);
     }
 }

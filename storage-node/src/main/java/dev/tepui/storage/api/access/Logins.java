@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.model.identity.Principal;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Answers those who want credentials, on the port of the API. Safe for any thread; never blocks. */
@@ -24,8 +25,8 @@ public interface Logins {
      *
      * @param signer who has signed it; to be asked only where that matters. Throws {@code ApiError} when he is refused
      */
-    Answer answer(byte[] body, Supplier<Principal> signer, String requestId);
+    CompletionStage<Answer> answer(byte[] body, Supplier<Principal> signer, String requestId);
 
     /** Answers a container that sends its token as an Authorization header, which may be null; in JSON. */
-    Answer answerContainer(String authorization);
+    CompletionStage<Answer> answerContainer(String authorization);
 }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the members of a pool tell each other of rights when nobody else answers: clients of a member that is lost go on
@@ -20,6 +22,10 @@ public final class MemberRights {
     /** First byte of a question; see docs/formats.md for those of others. */
     private static final byte KIND = 38;
 
+    /** First byte of a message that reports denials; the rest is encoded like a question. */
+    private static final byte REVOCATION = 39;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberRights.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int UNKNOWN = 0;
     private static final int NO = 1;
@@ -29,7 +35,12 @@ public final class MemberRights {
     private final Messenger messenger;
 
     /** What a member was told last of a right. */
-    record Heard(boolean allowed, long ageMillis) {}
+    record Heard(boolean allowed, long ageMillis) {
+        /** A denial wins a tie. */
+        boolean isLaterThan(Heard other) {
+            return ageMillis < other.ageMillis || ageMillis == other.ageMillis && !allowed;
+        }
+    }
 
     /** The rights of a ServiceAccount that a member is asked for. */
     record Question(String namespace, String serviceAccount, List<Grant> grants) {}
@@ -42,12 +53,31 @@ public final class MemberRights {
 
     /** Whether a message of another node is about rights. */
     public static boolean accepts(byte[] message) {
-        return message.length > 0 && message[0] == KIND;
+        return message.length > 0 && (message[0] == KIND || isRevocation(message));
+    }
+
+    /** Whether an accepted message reports denials instead of asking for decisions. */
+    static boolean isRevocation(byte[] message) {
+        return message[0] == REVOCATION;
+    }
+
+    /**
+     * Reports to all other members that the operator has just denied these permissions. A member that misses the
+     * message polls for it later.
+     */
+    void revoke(Question denied) {
+        byte[] message = encode(REVOCATION, denied);
+        for (String address : others.get()) {
+            messenger.send(address, message, TIMEOUT).exceptionally(failure -> {
+                LOG.debug("revocation not delivered member={} cause={}", address, failure.toString());
+                return null;
+            });
+        }
     }
 
     /** What was heard last of each grant by anybody, in the same order; null where nobody knows. Never fails. */
     CompletionStage<List<Heard>> ask(Question question) {
-        byte[] message = encode(question);
+        byte[] message = encode(KIND, question);
         List<CompletableFuture<List<Heard>>> answers = others.get().stream()
                 .map(address -> messenger
                         .send(address, message, TIMEOUT)
@@ -67,7 +97,7 @@ public final class MemberRights {
             Heard youngest = null;
             for (List<Heard> answer : answers) {
                 Heard heard = answer.isEmpty() ? null : answer.get(i);
-                if (heard != null && (youngest == null || heard.ageMillis() < youngest.ageMillis())) {
+                if (heard != null && (youngest == null || heard.isLaterThan(youngest))) {
                     youngest = heard;
                 }
             }
@@ -76,9 +106,9 @@ public final class MemberRights {
         return latest;
     }
 
-    private static byte[] encode(Question question) {
+    private static byte[] encode(byte kind, Question question) {
         BinaryWriter out = new BinaryWriter(128)
-                .putByte(KIND)
+                .putByte(kind)
                 .putString(question.namespace())
                 .putString(question.serviceAccount())
                 .putVarint(question.grants().size());

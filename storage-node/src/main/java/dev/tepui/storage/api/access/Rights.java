@@ -2,6 +2,7 @@ package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.wire.error.ApiError;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,10 +22,13 @@ import org.slf4j.LoggerFactory;
  * What roles in Kubernetes allow ServiceAccounts, as far as this node has asked. A request whose caller has been here
  * before costs one look into a map.
  *
- * <p>A yes counts for {@link #YES_MILLIS}, and is asked for again before that while it is used; a no counts for
- * {@link #NO_MILLIS}. When nobody answers, the last yes that any member has heard counts for
- * {@link #UNANSWERED_MILLIS}, also after a restart: neither the operator nor Kubernetes need be there for an
- * application that runs.
+ * <p>A grant is valid for {@link #YES_MILLIS} and is renewed before that while it is in use; a denial is valid for
+ * {@link #NO_MILLIS}. While the operator is unavailable, the latest decision that any reachable member has received
+ * applies, a grant for up to {@link #UNANSWERED_MILLIS}, also after a restart. So running applications need neither the
+ * operator nor the Kubernetes API.
+ *
+ * <p>A denial beats every older grant: the member that receives it sends it to the others and stores it, and a member
+ * polls the others before it relies on a grant that the operator has not renewed.
  *
  * <p>Safe for any thread; never blocks.
  */
@@ -58,7 +63,22 @@ public final class Rights {
         }
     }
 
-    private record Known(boolean allowed, long atMillis) {}
+    /**
+     * The latest decision about a permission.
+     *
+     * @param atMillis when the operator was asked for it
+     * @param checkedAtMillis when this process last asked the operator or the other members for a later one
+     */
+    private record Known(boolean allowed, long atMillis, long checkedAtMillis) {
+        /** The later of two decisions; a denial wins a tie. */
+        Known later(Known other) {
+            return other.atMillis > atMillis || other.atMillis == atMillis && !other.allowed ? other : this;
+        }
+
+        Known checkedAt(long millis) {
+            return new Known(allowed, atMillis, millis);
+        }
+    }
 
     /** The questions about one ServiceAccount. Those that come while others are under way are asked together. */
     private static final class Questions {
@@ -70,6 +90,7 @@ public final class Rights {
     private final MemberRights members;
     private final Scheduler scheduler;
     private final KeptRights kept;
+    private final PoolVersion version;
     private final Map<Holder, Known> known = new ConcurrentHashMap<>();
 
     /** By {@link ServiceAccount#user}; also the lock of all that is in it. */
@@ -79,15 +100,19 @@ public final class Rights {
     private volatile long unansweredAtMillis = ANSWERED;
 
     /** Begins with what an earlier process of this node has been told. */
-    public Rights(AccessReviews reviews, MemberRights members, Scheduler scheduler, KeptRights kept) {
+    public Rights(
+            AccessReviews reviews, MemberRights members, Scheduler scheduler, KeptRights kept, PoolVersion version) {
         this.reviews = reviews;
         this.members = members;
         this.scheduler = scheduler;
         this.kept = kept;
+        this.version = version;
+        long now = scheduler.nowMillis();
         for (KeptRights.Held right : kept.read()) {
+            // A grant may have been revoked while this member was down, so its check is due at once.
             known.put(
                     new Holder(right.namespace(), right.serviceAccount(), right.grant()),
-                    new Known(true, scheduler.nowMillis() - right.ageMillis()));
+                    new Known(right.allowed(), now - right.ageMillis(), now - YES_MILLIS));
         }
     }
 
@@ -102,13 +127,13 @@ public final class Rights {
         if (!last.allowed()) {
             return age < NO_MILLIS ? Boolean.FALSE : null;
         }
-        if (age < RENEWED_MILLIS) {
-            return Boolean.TRUE;
-        }
-        if (age >= (unansweredAtMillis == ANSWERED ? YES_MILLIS : UNANSWERED_MILLIS)) {
+        long unchecked = now - last.checkedAtMillis();
+        if (unchecked >= YES_MILLIS || age >= (unansweredAtMillis == ANSWERED ? YES_MILLIS : UNANSWERED_MILLIS)) {
             return null;
         }
-        ask(who, grant);
+        if (age >= RENEWED_MILLIS && unchecked >= AGAIN_MILLIS) {
+            ask(who, grant);
+        }
         return Boolean.TRUE;
     }
 
@@ -118,10 +143,6 @@ public final class Rights {
      * @return fails with the {@link ApiError} to answer when nobody knows
      */
     CompletionStage<Boolean> ask(ServiceAccount who, Grant grant) {
-        Boolean last = isSilent() ? lasting(known.get(Holder.of(who, grant))) : null;
-        if (last != null) {
-            return CompletableFuture.completedFuture(last);
-        }
         CompletableFuture<Boolean> answer;
         synchronized (questions) {
             Questions own = questions.computeIfAbsent(who.user(), user -> new Questions());
@@ -197,39 +218,57 @@ public final class Rights {
     }
 
     private CompletionStage<Void> learnFromMembers(ServiceAccount who, List<Grant> grants) {
-        List<Grant> unknown = grants.stream()
-                .filter(grant -> lasting(known.get(Holder.of(who, grant))) == null)
-                .toList();
-        if (unknown.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return members.ask(new MemberRights.Question(who.namespace(), who.name(), unknown))
+        long askedAt = scheduler.nowMillis();
+        return members.ask(new MemberRights.Question(who.namespace(), who.name(), grants))
                 .thenAccept(answers -> {
-                    for (int i = 0; i < unknown.size(); i++) {
+                    long now = scheduler.nowMillis();
+                    makeRoom(grants.size());
+                    for (int i = 0; i < grants.size(); i++) {
+                        Holder holder = Holder.of(who, grants.get(i));
                         MemberRights.Heard heard = answers.get(i);
                         if (heard != null) {
-                            long at = scheduler.nowMillis() - heard.ageMillis();
-                            known.merge(
-                                    Holder.of(who, unknown.get(i)),
-                                    new Known(heard.allowed(), at),
-                                    (own, others) -> own.atMillis() > others.atMillis() ? own : others);
+                            // The message's latency must never make a grant look later than a denial.
+                            long at = (heard.allowed() ? askedAt : now) - heard.ageMillis();
+                            record(holder, new Known(heard.allowed(), at, now), Known::later);
                         }
+                        known.computeIfPresent(holder, (same, last) -> last.checkedAt(now));
                     }
                 });
     }
 
-    /** Answers another member that nobody else answers. */
+    /** Handles a message that {@link MemberRights#accepts}. */
     public CompletionStage<byte[]> handle(byte[] message) {
         MemberRights.Question question = MemberRights.question(message);
-        List<MemberRights.Heard> heard = new ArrayList<>();
-        for (Grant grant : question.grants()) {
-            Known last = known.get(new Holder(question.namespace(), question.serviceAccount(), grant));
-            heard.add(
-                    last == null
-                            ? null
-                            : new MemberRights.Heard(last.allowed(), scheduler.nowMillis() - last.atMillis()));
+        List<Holder> holders = question.grants().stream()
+                .map(grant -> new Holder(question.namespace(), question.serviceAccount(), grant))
+                .toList();
+        long now = scheduler.nowMillis();
+        if (MemberRights.isRevocation(message)) {
+            holders.stream()
+                    .filter(this::isGranted)
+                    .forEach(holder -> record(holder, new Known(false, now, now), Known::later));
+            return CompletableFuture.completedFuture(new byte[0]);
         }
-        return CompletableFuture.completedFuture(MemberRights.answer(heard));
+        return CompletableFuture.completedFuture(MemberRights.answer(holders.stream()
+                .map(known::get)
+                .map(last -> last == null ? null : new MemberRights.Heard(last.allowed(), now - last.atMillis()))
+                .toList()));
+    }
+
+    private boolean isGranted(Holder holder) {
+        Known last = known.get(holder);
+        return last != null && last.allowed();
+    }
+
+    /** Merges a decision with the cached one, and has the result stored. */
+    private void record(Holder holder, Known decision, BinaryOperator<Known> merge) {
+        Known before = known.get(holder);
+        Known after = known.merge(holder, decision, merge);
+        if (before != null && before.allowed() && !after.allowed()) {
+            kept.replaceNow(this::decisions);
+        } else {
+            kept.replace(before == null || before.allowed() != after.allowed(), this::decisions);
+        }
     }
 
     /** What counts as long as nobody says anything else; null when nothing does. */
@@ -246,21 +285,32 @@ public final class Rights {
             unansweredAtMillis = ANSWERED;
             LOG.info("the operator says again what roles allow");
         }
-        if (known.size() + grants.size() > KNOWN_MAX) {
-            forget();
-        }
-        boolean changed = false;
+        makeRoom(grants.size());
+        List<Grant> revoked = new ArrayList<>();
         for (int i = 0; i < grants.size(); i++) {
-            boolean allowed = answers.get(i);
-            Known before = known.put(Holder.of(who, grants.get(i)), new Known(allowed, atMillis));
-            changed |= allowed != (before != null && before.allowed());
+            Holder holder = Holder.of(who, grants.get(i));
+            // Other members may have a grant that this one never had.
+            if (!answers.get(i) && (!known.containsKey(holder) || isGranted(holder))) {
+                revoked.add(grants.get(i));
+            }
+            // A denial that another member sent while the operator's response was in flight is the later one.
+            record(
+                    holder,
+                    new Known(answers.get(i), atMillis, atMillis),
+                    (last, response) -> !last.allowed() && last.atMillis() > atMillis ? last : response);
         }
-        kept.replace(changed, this::given);
+        if (!revoked.isEmpty() && version.isAtLeast(PoolVersion.SAFEGUARDS)) {
+            members.revoke(new MemberRights.Question(who.namespace(), who.name(), revoked));
+        }
     }
 
-    /** Drops what does not count any more, and the older half if that is not enough. */
-    private void forget() {
-        known.values().removeIf(last -> lasting(last) == null);
+    /** If the cache is full, drops the decisions that are too old to matter, and the older half if necessary. */
+    private void makeRoom(int decisions) {
+        if (known.size() + decisions <= KNOWN_MAX) {
+            return;
+        }
+        long now = scheduler.nowMillis();
+        known.values().removeIf(last -> now - last.atMillis() >= UNANSWERED_MILLIS);
         long[] times =
                 known.values().stream().mapToLong(Known::atMillis).sorted().toArray();
         if (times.length > KNOWN_MAX / 2) {
@@ -276,15 +326,18 @@ public final class Rights {
         unansweredAtMillis = scheduler.nowMillis();
     }
 
-    /** What an application may go on with when nobody answers. */
-    private List<KeptRights.Held> given() {
+    /** The decisions that the next process needs. Earlier releases cannot read denials. */
+    private List<KeptRights.Held> decisions() {
+        boolean withDenials = version.isAtLeast(PoolVersion.SAFEGUARDS);
         long now = scheduler.nowMillis();
         return known.entrySet().stream()
-                .filter(right -> right.getValue().allowed())
+                .filter(right -> now - right.getValue().atMillis() < UNANSWERED_MILLIS)
+                .filter(right -> withDenials || right.getValue().allowed())
                 .map(right -> new KeptRights.Held(
                         right.getKey().namespace(),
                         right.getKey().serviceAccount(),
                         right.getKey().grant(),
+                        right.getValue().allowed(),
                         now - right.getValue().atMillis()))
                 .toList();
     }

@@ -192,8 +192,7 @@ final class ApiExchanges implements AutoCloseable {
             HttpServerRequest request, ConnectionWatch.State connection, RequestBody body, Access.Visit visit) {
         boolean post = request.method() == HttpMethod.POST;
         if (visits.isLogin(request)) {
-            logIn(request, body);
-            connection.answered(System.nanoTime());
+            logIn(request, connection, body);
             return;
         }
         if (post && (body.isEmpty() || jsonType(request) != null)) {
@@ -213,25 +212,40 @@ final class ApiExchanges implements AutoCloseable {
     }
 
     /** Somebody wants credentials, or to know whose he has. */
-    private void logIn(HttpServerRequest request, RequestBody body) {
+    private void logIn(HttpServerRequest request, ConnectionWatch.State connection, RequestBody body) {
         long startNanos = System.nanoTime();
         String requestId = RequestIds.next();
-        byte[] form = body.received();
-        body.memory().release();
-        String result;
-        try {
-            Logins.Answer answer = visits.logIn(request, form, requestId);
+        connection.operationBegins();
+        inFlight++;
+        CompletableFuture.completedFuture(body.received())
+                .thenCompose(form -> visits.logIn(request, form, requestId))
+                .whenComplete((answer, failure) -> context.runOnContext(turn -> {
+                    inFlight--;
+                    body.memory().release();
+                    String result = sendLogin(request, requestId, answer, failure);
+                    long now = System.nanoTime();
+                    connection.operationEnds(now);
+                    observer.answered(Visits.LOGIN, null, result, now - startNanos);
+                }));
+    }
+
+    /** Returns the result for the metrics. */
+    private String sendLogin(HttpServerRequest request, String requestId, Logins.Answer answer, Throwable failure) {
+        boolean isOpen = !request.response().closed();
+        if (failure == null) {
             MediaType type = request.method() == HttpMethod.GET ? MediaType.JSON : MediaType.XML;
-            sender.sendText(request, requestId, answer.status(), type, answer.body());
-            result = answer.result();
-        } catch (RuntimeException failure) {
-            ApiError error = Dispatcher.toError(failure, Visits.LOGIN, requestId);
-            // The status that tells SDKs to wait, whatever they make of the answer.
-            ApiError.Type told = error.type().isThrottling() ? ApiError.Type.SERVICE_UNAVAILABLE : error.type();
-            sender.sendNothing(request, told.status());
-            result = error.type().shortName();
+            if (isOpen) {
+                sender.sendText(request, requestId, answer.status(), type, answer.body());
+            }
+            return answer.result();
         }
-        observer.answered(Visits.LOGIN, null, result, System.nanoTime() - startNanos);
+        ApiError error = Dispatcher.toError(failure, Visits.LOGIN, requestId);
+        // The status that tells SDKs to wait, whatever they make of the answer.
+        ApiError.Type told = error.type().isThrottling() ? ApiError.Type.SERVICE_UNAVAILABLE : error.type();
+        if (isOpen) {
+            sender.sendNothing(request, told.status());
+        }
+        return error.type().shortName();
     }
 
     /** Pages in browsers may use the API, as they may the service's: whoever has the credentials. */

@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -53,7 +54,7 @@ final class Visits {
      *
      * @param form the body
      */
-    Logins.Answer logIn(HttpServerRequest request, byte[] form, String requestId) {
+    CompletionStage<Logins.Answer> logIn(HttpServerRequest request, byte[] form, String requestId) {
         Logins logins = access.logins();
         if (request.method() == HttpMethod.GET) {
             String token = request.getHeader(HttpHeaders.AUTHORIZATION);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Has the operator ask Kubernetes: members of a pool have no rights there. */
-public final class OperatorReviews implements AccessReviews {
+public final class OperatorReviews implements AccessReviews, TokenReviews {
     /** Requests wait for it. */
     private static final long CALL_MILLIS = 3_000;
 
@@ -45,13 +45,25 @@ public final class OperatorReviews implements AccessReviews {
                     .member("table", grant.table())
                     .endObject();
         }
-        Buffer bytes = Buffer.buffer(body.endArray().endObject().toBytes());
-        return operator.call(HttpMethod.POST, "/rights", MultiMap.caseInsensitiveMultiMap(), bytes, callMillis)
+        return post("/rights", body.endArray().endObject()).thenApply(answer -> answers(answer, grants.size()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> isValid(String token) {
+        return post(
+                        "/tokenreviews",
+                        new JsonText().beginObject().member("token", token).endObject())
+                .thenApply(answer -> answers(answer, 1).getFirst());
+    }
+
+    private CompletionStage<Buffer> post(String path, JsonText body) {
+        Buffer bytes = Buffer.buffer(body.toBytes());
+        return operator.call(HttpMethod.POST, path, MultiMap.caseInsensitiveMultiMap(), bytes, callMillis)
                 .thenApply(answer -> {
                     if (answer.status() != 200) {
                         throw new Groups.UnavailableException("the operator answered " + answer.status());
                     }
-                    return answers(answer.body(), grants.size());
+                    return answer.body();
                 });
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operations;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ public class PermissionsBenchmark {
                 operator,
                 new MemberRights(List::of, null),
                 time,
-                new KeptRights(Path.of("none"), () -> 0, time, task -> {}));
+                new KeptRights(Path.of("none"), () -> 0, time, task -> {}),
+                () -> PoolVersion.NEWEST);
         return new Permissions(rights, () -> catalogue, () -> null, "us-east-1", () -> 0);
     }
 

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -43,7 +44,8 @@ class PermissionsTest {
                 (user, grants) -> operator.ask(user, grants),
                 new MemberRights(List::of, null),
                 time,
-                new KeptRights(Path.of("nowhere"), () -> 0, time, task -> {}));
+                new KeptRights(Path.of("nowhere"), () -> 0, time, task -> {}),
+                () -> PoolVersion.NEWEST);
         return new Permissions(
                 rights, () -> catalogue, () -> CompletableFuture.completedFuture(catalogue), "us-east-1", () -> 1);
     }

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
 import dev.tepui.storage.model.identity.Right;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -24,6 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node knows of roles, with an operator that answers when the test wants it. */
 class RightsTest {
@@ -40,6 +43,7 @@ class RightsTest {
     private final List<String> asked = new ArrayList<>();
     private final Map<String, Rights> others = new TreeMap<>();
     private boolean isThere = true;
+    private int version = PoolVersion.NEWEST;
     private CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
 
     private Rights rights() {
@@ -63,7 +67,8 @@ class RightsTest {
                 operator,
                 new MemberRights(() -> List.copyOf(others.keySet()), new MemberMessages()),
                 time,
-                new KeptRights(directory.resolve(file), () -> EPOCH + time.nowMillis(), time, Runnable::run));
+                new KeptRights(directory.resolve(file), () -> EPOCH + time.nowMillis(), time, Runnable::run),
+                () -> version);
     }
 
     /** Messages between members, which arrive at once. */
@@ -147,7 +152,7 @@ class RightsTest {
         assertThat(answer(rights.ask(BANK, READ))).as("never been here").isEqualTo(ApiError.Type.INTERNAL_SERVER_ERROR);
 
         time.pass(Rights.UNANSWERED_MILLIS - 2 * Rights.YES_MILLIS);
-        assertThat(rights.now(SHOP, READ)).isTrue();
+        assertThat(answer(rights.ask(SHOP, READ))).isEqualTo(true);
         time.pass(Rights.YES_MILLIS);
         assertThat(rights.now(SHOP, READ)).isNull();
         assertThat(answer(rights.ask(SHOP, READ))).isEqualTo(ApiError.Type.INTERNAL_SERVER_ERROR);
@@ -167,11 +172,15 @@ class RightsTest {
         before.ask(BANK, READ);
         time.pass(10_000);
         assertThat(Files.readAllLines(directory.resolve("rights")))
-                .containsExactly("rights/1", now + " shop orders READ_ITEMS orders");
+                .containsExactlyInAnyOrder(
+                        "rights/1",
+                        now + " shop orders READ_ITEMS orders",
+                        now + " shop orders LIST_TABLES * denied",
+                        now + " bank orders READ_ITEMS orders denied");
 
         isThere = false;
         Rights after = rights();
-        assertThat(after.now(SHOP, READ)).as("ten seconds old").isTrue();
+        assertThat(isAllowed(after)).isTrue();
         time.pass(Rights.YES_MILLIS);
         assertThat(answer(after.ask(SHOP, READ))).isEqualTo(true);
         assertThat(answer(after.ask(BANK, READ))).isEqualTo(ApiError.Type.INTERNAL_SERVER_ERROR);
@@ -226,6 +235,103 @@ class RightsTest {
         isThere = false;
         time.pass(Rights.NO_MILLIS);
         assertThat(answer(own.ask(SHOP, READ))).isEqualTo(ApiError.Type.INTERNAL_SERVER_ERROR);
+    }
+
+    /** Decides as a request does. */
+    private static boolean isAllowed(Rights member) {
+        Boolean cached = member.now(SHOP, READ);
+        return cached == null ? answer(member.ask(SHOP, READ)).equals(true) : cached;
+    }
+
+    /** A member that has cached and stored the grant. */
+    private Rights granted(String file) {
+        Rights member = rights(file);
+        allowed.add(SHOP.user() + " orders");
+        member.ask(SHOP, READ);
+        time.pass(5_000);
+        return member;
+    }
+
+    @Test
+    void shouldSendARevocationToMembersThatHaveTheGrant() {
+        Rights other = granted("other");
+        others.put("a:8010", other);
+        allowed.clear();
+
+        assertThat(isAllowed(rights("witness"))).isFalse();
+        isThere = false;
+
+        assertThat(isAllowed(other)).isFalse();
+        assertThat(isAllowed(rights("other"))).as("after its restart").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 78_000})
+    void shouldNotUseAStoredGrantThatWasRevokedWhileTheMemberWasDown(long downMillis) {
+        granted("restarting");
+        Rights witness = rights("witness");
+        allowed.clear();
+        witness.ask(SHOP, READ);
+        time.pass(downMillis);
+        others.put("a:8010", witness);
+        isThere = false;
+        Rights restarted = rights("restarting");
+        restarted.ask(BANK, READ);
+
+        assertThat(isAllowed(restarted)).isFalse();
+    }
+
+    @Test
+    void shouldKeepARevocationOverARestartAlthoughAPartitionedMemberStillHasTheGrant() {
+        Rights partitioned = granted("partitioned");
+        Rights witness = granted("witness");
+        allowed.clear();
+        witness.ask(SHOP, READ);
+        isThere = false;
+        Rights restarted = rights("witness");
+        time.pass(78_000);
+        others.put("a:8010", partitioned);
+        others.put("b:8010", restarted);
+
+        assertThat(isAllowed(restarted)).isFalse();
+        assertThat(isAllowed(partitioned)).as("once the partition has healed").isFalse();
+
+        isThere = true;
+        allowed.add(SHOP.user() + " orders");
+        time.pass(Rights.NO_MILLIS);
+        assertThat(isAllowed(restarted)).as("granted again").isTrue();
+    }
+
+    @Test
+    void shouldPreferARevocationToAGrantThatWasInFlight() {
+        Rights slow = granted("slow");
+        others.put("a:8010", slow);
+        CompletableFuture<Void> late = new CompletableFuture<>();
+        answering = late;
+        CompletionStage<Boolean> renewal = slow.ask(SHOP, READ);
+        time.pass(1_000);
+        answering = CompletableFuture.completedFuture(null);
+        allowed.clear();
+        rights("witness").ask(SHOP, READ);
+
+        allowed.add(SHOP.user() + " orders");
+        late.complete(null);
+
+        assertThat(answer(renewal)).isEqualTo(false);
+    }
+
+    @Test
+    void shouldNeitherSendNorStoreDenialsWhileMembersRunAnEarlierRelease() throws Exception {
+        version = PoolVersion.SAFEGUARDS - 1;
+        Rights other = granted("other");
+        others.put("a:8010", other);
+        allowed.clear();
+
+        rights("witness").ask(SHOP, READ);
+        time.pass(5_000);
+
+        assertThat(other.now(SHOP, READ)).isTrue();
+        assertThat(Files.readAllLines(directory.resolve("witness"))).containsExactly("rights/1");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.pool.provisioning.TokenReviews;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class GuardedServer implements AutoCloseable {
 
     public GuardedServer() {
         set(Mode.REQUIRED);
-        LoginRequests logins = new LoginRequests(() -> settings, NOW::toEpochMilli);
+        LoginRequests logins = new LoginRequests(() -> settings, TokenReviews.NONE, NOW::toEpochMilli);
         Access.Parts parts = new Access.Parts(
                 () -> settings,
                 new SignedRequests(() -> settings, logins.sessions(), NOW::toEpochMilli),

@@ -80,4 +80,16 @@ class OperatorReviewsTest {
         status = 503;
         assertThatThrownBy(this::ask).hasCauseInstanceOf(Groups.UnavailableException.class);
     }
+
+    @Test
+    void shouldReviewAToken() {
+        answer = "{\"answers\": [false]}";
+        assertThat(reviews.isValid("a.b.c").toCompletableFuture().join()).isFalse();
+        assertThat(seen).isEqualTo("POST /pool/tokenreviews {\"token\":\"a.b.c\"}");
+
+        status = 404;
+        assertThatThrownBy(() -> reviews.isValid("a.b.c").toCompletableFuture().join())
+                .as("an operator of an earlier release")
+                .hasCauseInstanceOf(Groups.UnavailableException.class);
+    }
 }

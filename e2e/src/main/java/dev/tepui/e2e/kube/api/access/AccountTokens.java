@@ -135,6 +135,21 @@ public final class AccountTokens {
      * ServiceAccount or pod is gone.
      */
     public Optional<User> recognise(String token) {
+        return recognise(token, audience(ISSUER));
+    }
+
+    /** Responds to a TokenReview. The response does not repeat the token. */
+    public ObjectNode review(JsonNode request) {
+        JsonNode asked = request.at("/spec/audiences");
+        Optional<User> user = recognise(request.at("/spec/token").asText(), asked.isEmpty() ? audience(ISSUER) : asked);
+        ObjectNode review = JsonNodeFactory.instance.objectNode();
+        review.put("kind", "TokenReview").put("apiVersion", "authentication.k8s.io/v1");
+        ObjectNode status = review.putObject("status").put("authenticated", user.isPresent());
+        user.ifPresent(known -> status.putObject("user").put("username", known.name()));
+        return review;
+    }
+
+    private Optional<User> recognise(String token, JsonNode audiences) {
         String[] parts = token.split("\\.", -1);
         if (parts.length != 3) {
             return Optional.empty();
@@ -145,13 +160,13 @@ public final class AccountTokens {
                 return Optional.empty();
             }
             String claims = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
-            return holder(JSON.readTree(claims));
+            return holder(JSON.readTree(claims), audiences);
         } catch (IllegalArgumentException | IOException e) {
             return Optional.empty();
         }
     }
 
-    private Optional<User> holder(JsonNode claims) {
+    private Optional<User> holder(JsonNode claims, JsonNode audiences) {
         JsonNode about = claims.path("kubernetes.io");
         String namespace = about.path("namespace").asText();
         String name = about.at("/serviceaccount/name").asText();
@@ -163,7 +178,7 @@ public final class AccountTokens {
                                         "pods", namespace, about.at("/pod/name").asText()),
                                 about.path("pod")));
         for (JsonNode audience : claims.path("aud")) {
-            if (valid && audience.asText().equals(ISSUER)) {
+            if (valid && audiences.valueStream().anyMatch(audience::equals)) {
                 return Optional.of(User.ofAccount(namespace, name));
             }
         }

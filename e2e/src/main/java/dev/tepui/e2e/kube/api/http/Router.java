@@ -123,6 +123,12 @@ public final class Router implements HttpHandler {
             guard.require(user, new Question.OnResource("create", group, rest.get(0), "", namespace, ""));
             return reviews.answer(request, user, namespace, rest.get(0));
         }
+        if (group.equals("authentication.k8s.io")
+                && rest.equals(List.of("tokenreviews"))
+                && request.method().equals("POST")) {
+            guard.require(user, new Question.OnResource("create", group, rest.get(0), "", "", ""));
+            return Answer.json(201, context.tokens().review(Bodies.readObject(request)));
+        }
         ResourceType type = context.types().find(group, version, rest.get(0)).orElseThrow(ApiError::noSuchPath);
         if (!type.namespaced() && !namespace.isEmpty() || rest.size() > 3) {
             throw ApiError.noSuchPath();

@@ -12,7 +12,10 @@ import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +26,16 @@ class LoginRequestsTest {
     private AccessSettings settings;
     private TestIssuer issuer;
     private String token;
-    private final LoginRequests requests = new LoginRequests(() -> settings, () -> NOW * 1_000);
+    private long nowMillis = NOW * 1_000;
+    private CompletableFuture<Boolean> review = CompletableFuture.completedFuture(true);
+    private final List<String> reviewed = new ArrayList<>();
+    private final LoginRequests requests = new LoginRequests(
+            () -> settings,
+            shown -> {
+                reviewed.add(shown);
+                return review;
+            },
+            () -> nowMillis);
 
     @BeforeEach
     void trust() throws GeneralSecurityException {
@@ -37,7 +49,13 @@ class LoginRequestsTest {
     }
 
     private Answer ask(String form) {
-        return requests.answer(form.getBytes(StandardCharsets.UTF_8), () -> new Principal.Root("AKIA"), "request-1");
+        return requests.answer(form.getBytes(StandardCharsets.UTF_8), () -> new Principal.Root("AKIA"), "request-1")
+                .toCompletableFuture()
+                .resultNow();
+    }
+
+    private Answer container(String authorization) {
+        return requests.answerContainer(authorization).toCompletableFuture().resultNow();
     }
 
     private String login(String role, String more) {
@@ -97,32 +115,80 @@ class LoginRequestsTest {
                 .contains("<Arn>arn:aws:iam::000000000000:root</Arn>")
                 .contains("<Account>000000000000</Account>");
         Answer refused = requests.answer(
-                form.getBytes(StandardCharsets.UTF_8),
-                () -> {
-                    throw ApiError.accessDenied("x", "y", "z", "");
-                },
-                "request-1");
+                        form.getBytes(StandardCharsets.UTF_8),
+                        () -> {
+                            throw ApiError.accessDenied("x", "y", "z", "");
+                        },
+                        "request-1")
+                .toCompletableFuture()
+                .resultNow();
+
         assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.body()).contains("<Code>AccessDeniedException</Code>");
     }
 
     @Test
     void shouldAnswerContainersInTheirOwnWay() {
-        JsonObject credentials = new JsonObject(requests.answerContainer(token).body());
+        JsonObject credentials = new JsonObject(container(token).body());
 
         assertThat(credentials.fieldNames()).containsExactly("AccessKeyId", "SecretAccessKey", "Token", "Expiration");
-        assertThat(requests.answerContainer("Bearer " + token).status()).isEqualTo(200);
-        assertThat(requests.answerContainer("x").body()).contains("InvalidIdentityToken");
-        assertThat(requests.answerContainer(null).status()).isEqualTo(400);
+        assertThat(container("Bearer " + token).status()).isEqualTo(200);
+        assertThat(container("x").body()).contains("InvalidIdentityToken");
+        assertThat(container(null).status()).isEqualTo(400);
     }
 
     @Test
     void shouldRepeatNoTokenInItsAnswers() throws GeneralSecurityException {
         String expired = issuer.token(TestIssuer.claims("shop", "orders", NOW - 1));
 
-        assertThat(requests.answerContainer(expired).toString()).doesNotContain(expired);
-        assertThat(requests.answerContainer(expired).body()).doesNotContain(expired);
+        assertThat(container(expired).toString()).doesNotContain(expired);
+        assertThat(container(expired).body()).doesNotContain(expired);
         assertThat(ask(login(ROLE, "")).toString()).doesNotContain("SecretAccessKey");
+    }
+
+    private void reviewFromNowOn(CompletableFuture<Boolean> result) {
+        review = result;
+        nowMillis += TokenRevocations.REUSE_MILLIS;
+    }
+
+    @Test
+    void shouldRejectATokenThatKubernetesHasRevoked() {
+        assertThat(ask(login(ROLE, "%0A")).status()).isEqualTo(200);
+
+        reviewFromNowOn(CompletableFuture.completedFuture(false));
+
+        assertRefused(login(ROLE, ""), 400, "InvalidIdentityToken", "has been deleted");
+        assertThat(container(token).body()).contains("has been deleted").doesNotContain("SecretAccessKey");
+        assertThat(reviewed).containsExactly(token, token);
+    }
+
+    @Test
+    void shouldAcceptOnlyTokensNotKnownAsRevokedWhileKubernetesIsUnavailable() throws GeneralSecurityException {
+        reviewFromNowOn(CompletableFuture.completedFuture(false));
+        container(token);
+
+        reviewFromNowOn(CompletableFuture.failedFuture(new IllegalStateException("connection refused")));
+
+        assertThat(container(issuer.token(TestIssuer.claims("shop", "web", NOW + 600)))
+                        .status())
+                .isEqualTo(200);
+        assertThat(container(token).status()).isEqualTo(400);
+        assertThat(container(token + "==").status()).as("another spelling").isEqualTo(400);
+    }
+
+    @Test
+    void shouldReviewATokenOnceForConcurrentLoginsAndAForgedOneNever() {
+        reviewFromNowOn(new CompletableFuture<>());
+        List<CompletionStage<Answer>> logins =
+                List.of(requests.answerContainer(token), requests.answerContainer(token));
+        assertThat(container(token.substring(0, token.lastIndexOf('.') + 1)).status())
+                .isEqualTo(400);
+
+        review.complete(true);
+
+        assertThat(logins)
+                .allMatch(login -> login.toCompletableFuture().resultNow().status() == 200);
+        assertThat(reviewed).hasSize(1);
     }
 
     private void assertRefused(String form, int status, String code, String text) {
