@@ -62,18 +62,17 @@ final class RandomGlobalRequests {
         return "{\"IndexName\":\"" + name + "\"," + keySchema(elements) + ",\"Projection\":" + projection + "}";
     }
 
-    RandomRequests.Request next() {
+    Request next() {
         String options = ",\"ReturnConsumedCapacity\":\"" + (random.nextBoolean() ? "INDEXES" : "TOTAL") + "\"}";
         return switch (random.nextInt(10)) {
-            case 0 -> new RandomRequests.Request("DeleteItem", of("\"Key\":{" + key() + "}") + options);
-            case 1, 2 -> new RandomRequests.Request("UpdateItem", of(update()) + options);
-            case 3, 4 -> new RandomRequests.Request("PutItem", put() + "}");
-            // Of an item that is replaced Local charges for entries that neither it nor the new one has.
+            case 0 -> new Request("DeleteItem", of("\"Key\":{" + key() + "}") + options);
+            case 1, 2 -> new Request("UpdateItem", of(update()) + options);
+            case 3, 4 -> new Request("PutItem", put() + options);
             case 5 ->
-                new RandomRequests.Request(
+                new Request(
                         "PutItem", put() + ",\"ConditionExpression\":\"attribute_not_exists(p)\"" + options);
-            case 6 -> new RandomRequests.Request("Scan", of("\"IndexName\":\"" + name() + "\"" + projection() + "}"));
-            default -> new RandomRequests.Request("Query", of(query()) + "}");
+            case 6 -> new Request("Scan", of("\"IndexName\":\"" + name() + "\"" + projection() + "}"));
+            default -> new Request("Query", of(query()) + "}");
         };
     }
 
@@ -100,19 +99,14 @@ final class RandomGlobalRequests {
                 .collect(Collectors.joining());
     }
 
-    /**
-     * Sets something in any case: one that only removes makes an item in Local, and none in the service. But keys come
-     * or go, not both, since Local charges for entries that only both items together would have.
-     */
     private String update() {
         Map<String, String> values = new LinkedHashMap<>();
         values.put(":w", value("w"));
         String set = "SET w = :w";
         List<String> removed = new ArrayList<>();
-        boolean sets = random.nextBoolean();
         for (String name : ATTRIBUTES) {
             if (random.nextInt(3) == 0) {
-                if (sets) {
+                if (random.nextBoolean()) {
                     set += ", " + name + " = :" + name;
                     values.put(":" + name, value(name));
                 } else {

@@ -37,12 +37,12 @@ final class RandomIndexedWrites {
         return "{\"IndexName\":\"" + name + "\"," + keySchema(sort) + ",\"Projection\":" + projection + "}";
     }
 
-    RandomRequests.Request next() {
+    Request next() {
         String options = ",\"ReturnConsumedCapacity\":\"INDEXES\"}";
         return switch (random.nextInt(7)) {
-            case 0 -> new RandomRequests.Request("DeleteItem", of("\"Key\":{" + key() + "}") + options);
-            case 1, 2, 3 -> new RandomRequests.Request("UpdateItem", of(update()) + options);
-            default -> new RandomRequests.Request("PutItem", of("\"Item\":{" + key() + attributes() + "}") + options);
+            case 0 -> new Request("DeleteItem", of("\"Key\":{" + key() + "}") + options);
+            case 1, 2, 3 -> new Request("UpdateItem", of(update()) + options);
+            default -> new Request("PutItem", of("\"Item\":{" + key() + attributes() + "}") + options);
         };
     }
 
@@ -61,7 +61,6 @@ final class RandomIndexedWrites {
                 .collect(Collectors.joining());
     }
 
-    /** Sets something in any case: one that only removes makes an item in Local, and none in the service. */
     private String update() {
         String set = "SET w = :w";
         List<String> removed = new ArrayList<>();

@@ -24,23 +24,23 @@ final class RandomReads {
         this.requests = requests;
     }
 
-    RandomRequests.Request next() {
+    Request next() {
         return random.nextInt(4) == 0 ? scan() : query();
     }
 
-    private RandomRequests.Request scan() {
+    private Request scan() {
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         StringBuilder body = new StringBuilder("{\"TableName\":\"random\"");
-        String index = index(body);
+        index(body);
         if (random.nextBoolean()) {
             body.append(",\"FilterExpression\":\"").append(condition(values, 0)).append('"');
         }
         project(body);
         values(body, values);
-        return new RandomRequests.Request("Scan", body + end(index));
+        return new Request("Scan", body + requests.readOptions());
     }
 
-    private RandomRequests.Request query() {
+    private Request query() {
         Map<String, AttributeValue> key = requests.key();
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         StringBuilder body = new StringBuilder("{\"TableName\":\"random\"");
@@ -70,19 +70,14 @@ final class RandomReads {
             if (index != null) {
                 key.put(index.equals("byN") ? "n" : "t", sortKey(index, key.get("s")));
             }
-            body.append(",\"ExclusiveStartKey\":").append(RandomRequests.json(key));
+            body.append(",\"ExclusiveStartKey\":").append(Json.text(key));
         }
         if (!projected && random.nextInt(4) == 0) {
             body.append(",\"Select\":\"")
                     .append(random.nextInt(3) == 0 ? "ALL_ATTRIBUTES" : "COUNT")
                     .append('"');
         }
-        return new RandomRequests.Request("Query", body + end(index));
-    }
-
-    /** Local charges for entries of an index as if they were whole items, so those reads do not ask for it. */
-    private String end(String index) {
-        return index == null ? requests.readOptions() : random.nextBoolean() ? ",\"ConsistentRead\":true}" : "}";
+        return new Request("Query", body + requests.readOptions());
     }
 
     private String index(StringBuilder body) {
@@ -103,7 +98,7 @@ final class RandomReads {
 
     private static void values(StringBuilder body, Map<String, AttributeValue> values) {
         if (!values.isEmpty()) {
-            body.append(",\"ExpressionAttributeValues\":").append(RandomRequests.json(values));
+            body.append(",\"ExpressionAttributeValues\":").append(Json.text(values));
         }
     }
 

@@ -12,6 +12,11 @@ import java.util.Random;
 
 /** Random valid requests about the items of one table with a string and a number as its key. */
 final class RandomRequests {
+    static final String KEYS_ONLY_INDEX = "byN";
+
+    /** Has the keys of {@link #KEYS_ONLY_INDEX} and projects all attributes. No random request reads it. */
+    static final String FULL_INDEX = "byNWithAll";
+
     static final String CREATE = "{\"TableName\":\"random\",\"BillingMode\":\"PAY_PER_REQUEST\","
             + "\"AttributeDefinitions\":[{\"AttributeName\":\"p\",\"AttributeType\":\"S\"},"
             + "{\"AttributeName\":\"s\",\"AttributeType\":\"N\"},"
@@ -20,6 +25,8 @@ final class RandomRequests {
             + "\"KeySchema\":" + keySchema("s") + ",\"LocalSecondaryIndexes\":["
             + "{\"IndexName\":\"byN\",\"KeySchema\":" + keySchema("n")
             + ",\"Projection\":{\"ProjectionType\":\"KEYS_ONLY\"}},"
+            + "{\"IndexName\":\"" + FULL_INDEX + "\",\"KeySchema\":" + keySchema("n")
+            + ",\"Projection\":{\"ProjectionType\":\"ALL\"}},"
             + "{\"IndexName\":\"byT\",\"KeySchema\":" + keySchema("t")
             + ",\"Projection\":{\"ProjectionType\":\"ALL\"}}]}";
 
@@ -40,8 +47,6 @@ final class RandomRequests {
         "-9.9e125",
         "12345678901234567890"
     };
-    /** A request. */
-    record Request(String operation, String body) {}
 
     private final Random random;
     private final RandomItems items;
@@ -61,9 +66,9 @@ final class RandomRequests {
     Request next() {
         return switch (random.nextInt(8)) {
             case 0, 1, 2 ->
-                new Request("PutItem", "{\"TableName\":\"random\",\"Item\":" + json(item()) + writeOptions());
-            case 3 -> new Request("DeleteItem", "{\"TableName\":\"random\",\"Key\":" + json(key()) + writeOptions());
-            case 4, 5 -> new Request("GetItem", "{\"TableName\":\"random\",\"Key\":" + json(key()) + readOptions());
+                new Request("PutItem", "{\"TableName\":\"random\",\"Item\":" + Json.text(item()) + writeOptions());
+            case 3 -> new Request("DeleteItem", "{\"TableName\":\"random\",\"Key\":" + Json.text(key()) + writeOptions());
+            case 4, 5 -> new Request("GetItem", "{\"TableName\":\"random\",\"Key\":" + Json.text(key()) + readOptions());
             default -> reads.next();
         };
     }
@@ -121,11 +126,5 @@ final class RandomRequests {
     /** As {@link #number}. */
     static AttributeValue text(AttributeValue sort) {
         return new AttributeValue.S("t" + ((AttributeValue.N) sort).value().toPlainString());
-    }
-
-    static String json(Map<String, AttributeValue> attributes) {
-        JsonText out = new JsonText();
-        ItemJson.write(out, attributes);
-        return new String(out.toBytes(), StandardCharsets.UTF_8);
     }
 }

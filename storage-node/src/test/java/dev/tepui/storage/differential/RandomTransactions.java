@@ -1,6 +1,5 @@
 package dev.tepui.storage.differential;
 
-import dev.tepui.storage.differential.RandomRequests.Request;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

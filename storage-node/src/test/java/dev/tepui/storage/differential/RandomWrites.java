@@ -1,6 +1,5 @@
 package dev.tepui.storage.differential;
 
-import dev.tepui.storage.differential.RandomRequests.Request;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,12 +19,6 @@ final class RandomWrites {
                     + "'LocalSecondaryIndexes':[{'IndexName':'byI','KeySchema':["
                     + "{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'i','KeyType':'RANGE'}],"
                     + "'Projection':{'ProjectionType':'INCLUDE','NonKeyAttributes':['t','m']}}]}")
-            .replace('\'', '"');
-
-    static final String DELETE_ALL = Stream.of(
-                    "'a'},'s':{'N':'1'", "'a'},'s':{'N':'2.5'", "'b'},'s':{'N':'1'", "'b'},'s':{'N':'2.5'")
-            .map(key -> "{'DeleteRequest':{'Key':{'p':{'S':" + key + "}}}}")
-            .collect(Collectors.joining(",", "{'RequestItems':{'writes':[", "]}}"))
             .replace('\'', '"');
 
     private static final String[] VALUES = {
@@ -165,11 +158,9 @@ final class RandomWrites {
 
     private String update() {
         List<String> clauses = new ArrayList<>();
-        boolean nested = false;
         for (String keyword : List.of("SET", "REMOVE", "ADD", "DELETE")) {
             if (random.nextInt(3) == 0) {
                 String path = pick(PATHS);
-                nested |= path.matches(".*[.\\[].*");
                 clauses.add(keyword + " "
                         + switch (keyword) {
                             case "SET" -> pick(SETS).formatted(path);
@@ -179,14 +170,12 @@ final class RandomWrites {
             }
         }
         if (!clauses.isEmpty() && clauses.stream().noneMatch(clause -> clause.startsWith("SET"))) {
-            // An update that only takes away makes no item of nothing; in Local it does.
+            // An update that only removes attributes creates a missing item in dynalite, but not in Tepui.
             clauses.add("SET kept = :v");
         }
         Collections.shuffle(clauses, random);
         String update = clauses.isEmpty() ? null : String.join(" ", clauses);
-        // Of nested places Local returns the whole attribute.
-        String returned =
-                nested ? pick("ALL_OLD", "ALL_NEW") : pick("ALL_OLD", "ALL_NEW", "UPDATED_OLD", "UPDATED_NEW");
+        String returned = pick("ALL_OLD", "ALL_NEW", "UPDATED_OLD", "UPDATED_NEW");
         return expressions(update, random.nextInt(3) == 0 ? test() : null) + options(returned);
     }
 

@@ -1,2 +1,5 @@
-/** The same requests to us and to DynamoDB Local, and a comparison of the answers. */
+/**
+ * Differential tests. They send seeded random requests to Tepui and compare the responses with a naive reference
+ * implementation or with dynalite.
+ */
 package dev.tepui.storage.differential;

@@ -38,6 +38,21 @@ public final class PartiQlRendering {
         };
     }
 
+    /** Whether PartiQL has this action. It has ADD and DELETE only for sets, and adds numbers with +. */
+    public static boolean canWrite(Update.Action action) {
+        return switch (action) {
+            case Update.Add(var ignored, var value) -> isSet(value);
+            case Update.Delete(var ignored, var value) -> isSet(value);
+            default -> true;
+        };
+    }
+
+    private static boolean isSet(AttributeValue value) {
+        return value instanceof AttributeValue.SS
+                || value instanceof AttributeValue.NS
+                || value instanceof AttributeValue.BS;
+    }
+
     /** The clauses of an update, which adds and removes elements of sets only. */
     public String of(Update update) {
         return update.actions().stream()

@@ -44,7 +44,7 @@ class StatementPropertyTest {
         int fit = 0;
         for (int i = 0; i < ROUNDS; i++) {
             Update update = expressions.updateExpression();
-            if (update.actions().stream().anyMatch(StatementPropertyTest::isBeyondPartiQl)) {
+            if (!update.actions().stream().allMatch(PartiQlRendering::canWrite)) {
                 continue;
             }
             PartiQlRendering text = new PartiQlRendering();
@@ -57,21 +57,6 @@ class StatementPropertyTest {
             }
         }
         assertThat(fit).isGreaterThan(ROUNDS / 10);
-    }
-
-    /** ADD of numbers is written with +, and nothing else can be added or taken away than elements of sets. */
-    private static boolean isBeyondPartiQl(Update.Action action) {
-        return switch (action) {
-            case Update.Add(var ignored, var value) -> !isSet(value);
-            case Update.Delete(var ignored, var value) -> !isSet(value);
-            default -> false;
-        };
-    }
-
-    private static boolean isSet(AttributeValue value) {
-        return value instanceof AttributeValue.SS
-                || value instanceof AttributeValue.NS
-                || value instanceof AttributeValue.BS;
     }
 
     private static Statement.Select select(String where, PartiQlRendering text) {

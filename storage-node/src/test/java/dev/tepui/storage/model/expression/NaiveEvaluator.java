@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * {@code String}, {@code BigDecimal}, {@code byte[]}, {@code Boolean}, {@link #NULL}, {@code Map}, {@code List} or a
  * set, which is a {@link Elements}. What is wrong is an {@link IllegalStateException} without a text.
  */
-final class NaiveEvaluator {
+public final class NaiveEvaluator {
     static final Object NULL = new Object();
     private static final Object GONE = new Object();
 
@@ -27,7 +27,8 @@ final class NaiveEvaluator {
 
     private NaiveEvaluator() {}
 
-    static Map<String, Object> plain(Map<String, AttributeValue> item) {
+    /** Converts an item to plain Java objects. */
+    public static Map<String, Object> plain(Map<String, AttributeValue> item) {
         Map<String, Object> plain = new LinkedHashMap<>();
         item.forEach((name, value) -> plain.put(name, plain(value)));
         return plain;
@@ -56,7 +57,7 @@ final class NaiveEvaluator {
     }
 
     /** The same text for equal values and for no others. */
-    static String print(Object value) {
+    public static String print(Object value) {
         return switch (value) {
             case String text -> "S" + text.length() + ":" + text;
             case BigDecimal number ->
@@ -75,7 +76,8 @@ final class NaiveEvaluator {
         };
     }
 
-    static boolean holds(Condition condition, Map<String, Object> item) {
+    /** Whether the condition holds for the item. */
+    public static boolean holds(Condition condition, Map<String, Object> item) {
         if (condition instanceof Condition.And(var left, var right)) {
             return holds(left, item) & holds(right, item);
         }
@@ -239,7 +241,7 @@ final class NaiveEvaluator {
     }
 
     /** Changes the item, action by action; what is removed from lists is only marked until all are done. */
-    static void apply(Update update, Map<String, Object> item) {
+    public static void apply(Update update, Map<String, Object> item) {
         Map<Operand.Path, Object> values = new LinkedHashMap<>();
         for (Update.Action action : update.actions()) {
             values.put(action.path(), value(action, operand(action.path(), item), item));
