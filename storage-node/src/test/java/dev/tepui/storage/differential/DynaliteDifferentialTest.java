@@ -3,6 +3,8 @@ package dev.tepui.storage.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.storage.model.expression.Operand;
+import dev.tepui.storage.model.expression.Update;
 import dev.tepui.storage.property.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,8 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import dev.tepui.storage.model.expression.Operand;
-import dev.tepui.storage.model.expression.Update;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -8,19 +8,19 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.wire.json.ItemJson;
 import dev.tepui.storage.wire.json.JsonText;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** JSON as maps, lists and scalars, made comparable: members sorted, elements of sets sorted. */
 final class Json {
@@ -39,10 +39,11 @@ final class Json {
 
     static String write(Object value) {
         return switch (value) {
-            case Map<?, ?> object -> object.entrySet().stream()
-                    .sorted(Comparator.comparing(member -> member.getKey().toString()))
-                    .map(member -> write(member.getKey()) + ":" + write(member.getValue()))
-                    .collect(Collectors.joining(",", "{", "}"));
+            case Map<?, ?> object ->
+                object.entrySet().stream()
+                        .sorted(Comparator.comparing(member -> member.getKey().toString()))
+                        .map(member -> write(member.getKey()) + ":" + write(member.getValue()))
+                        .collect(Collectors.joining(",", "{", "}"));
             case List<?> array -> array.stream().map(Json::write).collect(Collectors.joining(",", "[", "]"));
             case String text -> '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
             default -> value.toString();

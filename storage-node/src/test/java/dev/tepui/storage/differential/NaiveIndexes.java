@@ -94,8 +94,8 @@ final class NaiveIndexes {
     }
 
     /**
-     * The items that a valid Query or Scan returns. They are ordered by the key of the index, and then by
-     * that of the table.
+     * The items that a valid Query or Scan returns. They are ordered by the key of the index, and then by that of the
+     * table.
      */
     List<Map<String, Object>> read(Map<String, Object> read, List<Map<String, Object>> items) {
         Index index = index(read);

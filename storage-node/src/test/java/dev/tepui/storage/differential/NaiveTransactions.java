@@ -89,8 +89,8 @@ final class NaiveTransactions {
         Response before = server.send(
                 Request.of("GetItem", Map.of("TableName", action.table(), "Key", key, "ConsistentRead", true)));
         Response response = server.send(action.request());
-        Runnable restore =
-                () -> server.store(action.table(), key, Json.object(before.body().get("Item")));
+        Runnable restore = () ->
+                server.store(action.table(), key, Json.object(before.body().get("Item")));
         if (response.succeeded() && action.kind().equals("ConditionCheck")) {
             restore.run();
         } else if (response.succeeded() && !action.kind().equals("Get")) {

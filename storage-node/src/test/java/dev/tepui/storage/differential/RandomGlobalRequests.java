@@ -68,9 +68,7 @@ final class RandomGlobalRequests {
             case 0 -> new Request("DeleteItem", of("\"Key\":{" + key() + "}") + options);
             case 1, 2 -> new Request("UpdateItem", of(update()) + options);
             case 3, 4 -> new Request("PutItem", put() + options);
-            case 5 ->
-                new Request(
-                        "PutItem", put() + ",\"ConditionExpression\":\"attribute_not_exists(p)\"" + options);
+            case 5 -> new Request("PutItem", put() + ",\"ConditionExpression\":\"attribute_not_exists(p)\"" + options);
             case 6 -> new Request("Scan", of("\"IndexName\":\"" + name() + "\"" + projection() + "}"));
             default -> new Request("Query", of(query()) + "}");
         };

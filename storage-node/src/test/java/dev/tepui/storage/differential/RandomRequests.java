@@ -2,10 +2,7 @@ package dev.tepui.storage.differential;
 
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.RandomItems;
-import dev.tepui.storage.wire.json.ItemJson;
-import dev.tepui.storage.wire.json.JsonText;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
@@ -67,8 +64,10 @@ final class RandomRequests {
         return switch (random.nextInt(8)) {
             case 0, 1, 2 ->
                 new Request("PutItem", "{\"TableName\":\"random\",\"Item\":" + Json.text(item()) + writeOptions());
-            case 3 -> new Request("DeleteItem", "{\"TableName\":\"random\",\"Key\":" + Json.text(key()) + writeOptions());
-            case 4, 5 -> new Request("GetItem", "{\"TableName\":\"random\",\"Key\":" + Json.text(key()) + readOptions());
+            case 3 ->
+                new Request("DeleteItem", "{\"TableName\":\"random\",\"Key\":" + Json.text(key()) + writeOptions());
+            case 4, 5 ->
+                new Request("GetItem", "{\"TableName\":\"random\",\"Key\":" + Json.text(key()) + readOptions());
             default -> reads.next();
         };
     }

@@ -7,7 +7,6 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Random writes, most of them valid, of a few items whose attributes have all types, in a table with an index. */
 final class RandomWrites {

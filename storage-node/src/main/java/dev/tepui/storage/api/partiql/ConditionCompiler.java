@@ -216,7 +216,7 @@ record ConditionCompiler(Reading reading) {
         if (node instanceof OperandNode(Operand operand)) {
             return operand;
         }
-        // DynamoDB Local fails internally.
+        // This error is not verified against the service.
         throw SyntaxErrors.refusal("Unexpected operator");
     }
 

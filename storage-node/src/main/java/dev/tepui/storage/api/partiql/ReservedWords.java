@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The words that cannot name a table or an attribute without quotes. */
 final class ReservedWords {
-    /** Source: those of DynamoDB's reserved words, and of PartiQL's types and clauses, that DynamoDB Local refuses. */
+    /** A subset of DynamoDB's reserved words and of PartiQL's types and clauses. Not verified against the service. */
     private static final Set<String> WORDS = Set.of("""
             ABSOLUTE ACTION ADD ALL ALLOCATE ALTER AND ANY ARE AS ASC ASSERTION AT AUTHORIZATION AVG BAG BEGIN
             BETWEEN BIT BLOB BOOL BOOLEAN BY CASCADE CASCADED CASE CAST CATALOG CHAR CHARACTER CHAR_LENGTH CHECK

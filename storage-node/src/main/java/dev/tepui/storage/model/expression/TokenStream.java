@@ -8,7 +8,7 @@ final class TokenStream {
     /** Longest expression in bytes. Source: DynamoDB's limits. */
     private static final int EXPRESSION_MAX_BYTES = 4096;
 
-    /** Longest expression with its names and values filled in. Source: measured with DynamoDB Local. */
+    /** Longest expression with its names and values filled in. Not verified against the service. */
     private static final int FILLED_MAX_BYTES = 1 << 20;
 
     private final String text;

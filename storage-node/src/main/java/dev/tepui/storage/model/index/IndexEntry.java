@@ -21,7 +21,7 @@ import java.util.function.LongUnaryOperator;
 public record IndexEntry(KeyCodec.Key key, ItemVersion projected) {
     /**
      * What a write of an entry of a local index costs besides its size; one of a global index costs no more than that.
-     * Source: DynamoDB Local; the developer guide says the same of an entry's storage.
+     * The developer guide specifies this overhead for storage. For writes, it is not verified against the service.
      */
     public static final int LOCAL_OVERHEAD_BYTES = 100;
 

@@ -7,7 +7,6 @@ import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.expression.ExpressionRules;
 import dev.tepui.storage.model.expression.RandomExpressions;
 import dev.tepui.storage.model.expression.Update;
-import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.property.Seed;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Expressions and what becomes of them, one a line: the syntax tree written as an expression, or DynamoDB's text. All
- * answers have been compared with DynamoDB Local's. {@code -Dgolden.update=true} rewrites them.
+ * Expressions and what becomes of them, one a line: the syntax tree written as an expression, or DynamoDB's text. Most
+ * of the messages are not verified against the service. {@code -Dgolden.update=true} rewrites them.
  */
 class ExpressionGoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden/expression");

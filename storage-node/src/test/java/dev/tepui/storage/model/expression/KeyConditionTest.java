@@ -194,7 +194,7 @@ class KeyConditionTest {
                 : value.toString().replaceAll("\\D", "");
     }
 
-    /** The texts are DynamoDB Local's, but for the attribute that a condition misses, which the service names. */
+    /** The service is known to name a missing key attribute. The other messages are not verified against it. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Write units of an index, as DynamoDB Local counts them. */
+/** Write units of an index. They are not verified against the service. */
 class IndexEntryTest {
     private final IndexedTable table = new IndexedTable(1, 1000);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ItemSizeTest {
-    /** The sizes that DynamoDB Local 3.3.1 gives. */
+    /** These sizes follow DynamoDB's rules, but the examples are not verified against the service. */
     @ParameterizedTest
     @CsvSource({
         "0,1",
