@@ -24,10 +24,7 @@ final class ListStreams implements Operation {
         Structure request = call.request();
         String table = request.string("TableName");
         String start = request.string("ExclusiveStartStreamArn");
-        StreamArn after = start == null ? null : StreamArn.parse(start);
-        if (start != null && after == null) {
-            throw ApiError.validation("Invalid StreamArn");
-        }
+        StreamArn after = start == null ? null : StreamArn.of(start);
         Long limit = request.number("Limit");
         if (limit != null && limit > PAGE_MAX) {
             throw ApiError.invalidParameter("Limit cannot be greater than the maximum allowed size: " + PAGE_MAX);

@@ -10,8 +10,8 @@ import dev.tepui.storage.wire.error.ApiError;
 record StreamArn(String table, String label) implements Comparable<StreamArn> {
     private static final String ACCOUNT = "000000000000";
 
-    /** Reads an ARN; null when it is none of a stream. */
-    static StreamArn parse(String arn) {
+    /** Parses an ARN of a request, and rejects a value that is not the ARN of a stream. */
+    static StreamArn of(String arn) {
         String[] parts = arn.split(":", 6);
         String[] path = parts.length == 6 ? parts[5].split("/", -1) : new String[0];
         boolean valid = path.length == 4
@@ -19,16 +19,10 @@ record StreamArn(String table, String label) implements Comparable<StreamArn> {
                 && parts[2].equals("dynamodb")
                 && path[0].equals("table")
                 && path[2].equals("stream");
-        return valid ? new StreamArn(path[1], path[3]) : null;
-    }
-
-    /** Parses the StreamArn of a request, and rejects a value that is not the ARN of a stream. */
-    static StreamArn of(String arn) {
-        StreamArn parsed = parse(arn);
-        if (parsed == null) {
+        if (!valid) {
             throw ApiError.validation("Invalid StreamArn");
         }
-        return parsed;
+        return new StreamArn(path[1], path[3]);
     }
 
     /** By table, then by the moment at which they began. */

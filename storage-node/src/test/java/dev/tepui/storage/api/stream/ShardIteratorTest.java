@@ -9,6 +9,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.SequenceNumber;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -113,12 +114,13 @@ class ShardIteratorTest {
     void shouldReadArnsOfAnyRegion() {
         StreamArn arn = new StreamArn("orders", "2025-11-24T16:00:00.125");
 
-        assertThat(StreamArn.parse(arn.in("us-east-1"))).isEqualTo(arn);
-        assertThat(StreamArn.parse(arn.in("elsewhere"))).isEqualTo(arn);
-        assertThat(StreamArn.parse("arn:aws:dynamodb:us-east-1:000000000000:table/orders"))
-                .isNull();
-        assertThat(StreamArn.parse("arn:aws:kinesis:us-east-1:000000000000:table/orders/stream/x"))
-                .isNull();
-        assertThat(StreamArn.parse("nonsense")).isNull();
+        assertThat(StreamArn.of(arn.in("us-east-1"))).isEqualTo(arn);
+        assertThat(StreamArn.of(arn.in("elsewhere"))).isEqualTo(arn);
+        for (String invalid : List.of(
+                "arn:aws:dynamodb:us-east-1:000000000000:table/orders",
+                "arn:aws:kinesis:us-east-1:000000000000:table/orders/stream/x",
+                "nonsense")) {
+            assertThatThrownBy(() -> StreamArn.of(invalid)).hasMessage("Invalid StreamArn");
+        }
     }
 }

@@ -106,6 +106,20 @@ class WriteMethodsTest {
         assertThatThrownBy(() -> exchange.answer(PUT, put)).isInstanceOf(CborException.class);
     }
 
+    /** The bytes ed a0 bd encode half of a surrogate pair. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ADA + "<02 63eda0bd> f6",
+                "<\"orders\"> <63eda0bd c11c0000> " + TOTAL + "f6",
+                "<eda0bd> <63\"ada\" c11c0000> " + TOTAL + "f6"
+            })
+    void shouldRejectAnUnpairedSurrogate(String put) {
+        assertThatThrownBy(() -> exchange.answer(PUT, put))
+                .isInstanceOf(CborException.class)
+                .hasMessageContaining("UTF-8");
+    }
+
     @Test
     void shouldLeaveRulesToTheOperation() {
         String other = ADA.replace("orders", "others");
