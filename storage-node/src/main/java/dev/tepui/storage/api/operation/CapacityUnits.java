@@ -45,7 +45,8 @@ record CapacityUnits(
         CapacityUnits all = new CapacityUnits(table, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         Iterator<Integer> next = units.iterator();
         local.forEach(index -> note(index, next, all.local));
-        if (next.hasNext()) {
+        // An update whose units are not counted reports only the indexes whose keys it changes.
+        if (units.size() == local.size() + placed.size()) {
             placed.forEach(
                     (index, schema) -> note(index, next, schema.vector() == null ? all.global : all.vectorBytes));
         }

@@ -46,6 +46,14 @@ class CapacityUnitsTest {
     }
 
     @Test
+    void shouldIgnoreGlobalIndexesIfAnUpdateReportsOnlySomeOfThem() {
+        CapacityUnits counted = CapacityUnits.ofWrite(new Reply.Footprint(10, 20, List.of(1, 0, 2), 0), LOCAL, PLACED);
+
+        assertThat(counted.global()).isEmpty();
+        assertThat(counted.total()).isEqualTo(2);
+    }
+
+    @Test
     void shouldNameOnlyIndexesThatHaveChanged() {
         CapacityUnits counted =
                 CapacityUnits.ofWrite(new Reply.Footprint(10, 2000, List.of(0, 3, 0, 4), 0), LOCAL, PLACED);
