@@ -113,6 +113,12 @@ final class TokenService {
 
     private static String policy(Form form) {
         String policy = form.optional("Policy");
+        if (policy == null && form.names().contains("Policy")) {
+            throw new LoginException(
+                    Code.VALIDATION_ERROR,
+                    "1 validation error detected: Value '' at 'policy' failed to satisfy constraint: Member must"
++ " have length greater than or equal to 1");
+        }
         if (policy != null && policy.length() > POLICY_MAX_CHARACTERS) {
             throw new LoginException(
                     Code.PACKED_POLICY_TOO_LARGE,

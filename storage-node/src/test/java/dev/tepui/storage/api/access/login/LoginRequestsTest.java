@@ -94,6 +94,9 @@ class LoginRequestsTest {
         assertRefused(login(ROLE, "&DurationSeconds=899"), 400, "ValidationError", "from 900 to 43200");
         assertRefused(login(ROLE, "&PolicyArns.member.1.arn=x"), 400, "ValidationError", "managed policies");
         assertRefused(login(ROLE, "&Policy=" + "x".repeat(2_049)), 400, "PackedPolicyTooLarge", "2048");
+        assertRefused(login(ROLE, "&Policy="), 400, "ValidationError", "'policy'");
+        assertRefused(login(ROLE, "&Policy"), 400, "ValidationError", "'policy'");
+        assertRefused(login(ROLE, "&Policy=+"), 400, "MalformedPolicyDocument", "");
         assertRefused(login(ROLE, "&Policy=x"), 400, "MalformedPolicyDocument", "");
         assertRefused(login(ROLE, "&Tags=x"), 400, "ValidationError", "Tags");
         assertRefused(login(ROLE, "&%zz=x"), 400, "ValidationError", "form-encoded");
