@@ -11,7 +11,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests with Vert.x. Connections are kept and bounded for each receiver; redirects are not followed: who may
- * get the data is what the Table says. Of a body only the beginning is read.
+ * get the data is what the Table says. Response bodies are discarded.
  */
 public final class HttpPoster implements Poster, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPoster.class);
@@ -31,7 +30,7 @@ public final class HttpPoster implements Poster, AutoCloseable {
     private static final int CONNECTIONS_MAX = 16;
 
     private static final int WAITING_MAX = 256;
-    private static final int KEPT_MAX_BYTES = 512;
+
     private static final int BODY_MAX_BYTES = 64 * 1024;
 
     private final HttpClientAgent client;
@@ -58,7 +57,8 @@ public final class HttpPoster implements Poster, AutoCloseable {
         AtomicReference<Exchange> exchange = new AtomicReference<>(new Exchange(null, false));
         return client.request(options)
                 .compose(request -> {
-                    request.exceptionHandler(broken -> LOG.debug("request broke: {}", broken.toString()));
+                    request.exceptionHandler(broken ->
+                            LOG.debug("request broke: {}", broken.getClass().getName()));
                     Exchange before = exchange.getAndSet(new Exchange(request, false));
                     if (before.over()) {
                         request.reset();
@@ -83,23 +83,22 @@ public final class HttpPoster implements Poster, AutoCloseable {
 
     private static Future<Response> read(HttpClientRequest request, HttpClientResponse response) {
         Promise<Response> answer = Promise.promise();
-        Buffer kept = Buffer.buffer();
+
         long[] length = {0};
         response.handler(part -> {
             length[0] += part.length();
-            kept.appendBuffer(part, 0, Math.min(part.length(), KEPT_MAX_BYTES - kept.length()));
-            if (length[0] > BODY_MAX_BYTES && answer.tryComplete(answer(response, kept))) {
+
+            if (length[0] > BODY_MAX_BYTES && answer.tryComplete(answer(response))) {
                 request.reset();
             }
         });
-        response.endHandler(end -> answer.tryComplete(answer(response, kept)));
+        response.endHandler(end -> answer.tryComplete(answer(response)));
         response.exceptionHandler(answer::tryFail);
         return answer.future();
     }
 
-    private static Response answer(HttpClientResponse response, Buffer body) {
-        return new Response(
-                response.statusCode(), response.getHeader("Retry-After"), body.toString(StandardCharsets.UTF_8));
+    private static Response answer(HttpClientResponse response) {
+        return new Response(response.statusCode(), response.getHeader("Retry-After"));
     }
 
     @Override

@@ -1,9 +1,16 @@
 package dev.tepui.storage.background.sink;
 
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** What an attempt to send events came to. Immutable; pure. */
 sealed interface Outcome {
@@ -18,7 +25,7 @@ sealed interface Outcome {
         /** The status of the answer, or {@link #NO_STATUS}. */
         int status();
 
-        /** For people to read. */
+        /** Appears in the Table's status, events and logs, so it never contains data from the receiver. */
         String reason();
     }
 
@@ -44,7 +51,14 @@ sealed interface Outcome {
     /** Longer than that nobody may keep us waiting. */
     long RETRY_AFTER_MAX_MILLIS = 600_000;
 
-    int TEXT_MAX_LENGTH = 120;
+    /** Failures whose messages cannot contain what the receiver sent. Those of HTTP and TLS decoders can. */
+    List<Class<?>> SAFE_MESSAGES = List.of(
+            SocketException.class,
+            UnknownHostException.class,
+            TimeoutException.class,
+            SSLHandshakeException.class,
+            CertPathBuilderException.class,
+            CertificateException.class);
 
     /** What an answer means; {@code nowMillis} is the time. */
     static Outcome of(Poster.Response response, long nowMillis) {
@@ -52,9 +66,7 @@ sealed interface Outcome {
         if (status / 100 == 2) {
             return new Taken();
         }
-        String text = response.text().strip();
-        String reason = "HTTP " + status
-                + (text.isEmpty() ? "" : ": " + text.substring(0, Math.min(TEXT_MAX_LENGTH, text.length())));
+        String reason = "HTTP " + status;
         if (status / 100 == 4 && !RETRYABLE.contains(status)) {
             return new Refused(status, reason);
         }
@@ -66,7 +78,8 @@ sealed interface Outcome {
     static Outcome of(Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         String message = cause.getMessage();
-        return new Unavailable(NO_STATUS, message == null ? cause.getClass().getSimpleName() : message, 0);
+        boolean isSafe = message != null && SAFE_MESSAGES.stream().anyMatch(type -> type.isInstance(cause));
+        return new Unavailable(NO_STATUS, isSafe ? message : cause.getClass().getSimpleName(), 0);
     }
 
     /** Seconds, or a date; 0 when it is neither. Source: RFC 9110, section 10.2.3. */

@@ -57,20 +57,20 @@ class HttpPosterTest {
     @Test
     void shouldPostAndKeepItsConnection() {
         for (int i = 0; i < 5; i++) {
-            assertThat(post(5_000).join()).isEqualTo(new Poster.Response(200, null, "thanks"));
+            assertThat(post(5_000).join()).isEqualTo(new Poster.Response(200, null));
         }
         assertThat(bodies).hasSize(5).containsOnly("application/cloudevents-batch+json [1]");
         assertThat(connections).hasValue(1);
     }
 
     @Test
-    void shouldTellWhatARefusalSays() {
+    void shouldReportTheStatusOfARejectionButNotItsBody() {
         behaviour = request -> request.response()
                 .setStatusCode(503)
                 .putHeader("Retry-After", "7")
-                .end("later");
+                .end("card=4111");
 
-        assertThat(post(5_000).join()).isEqualTo(new Poster.Response(503, "7", "later"));
+        assertThat(Outcome.of(post(5_000).join(), 0)).isEqualTo(new Outcome.Unavailable(503, "HTTP 503", 7_000));
     }
 
     /** The data is for whom the Table names, and for nobody else. */
@@ -130,7 +130,6 @@ class HttpPosterTest {
         Poster.Response response = post(10_000).join();
 
         assertThat(response.status()).isEqualTo(200);
-        assertThat(response.text()).hasSize(512);
     }
 
     @Test

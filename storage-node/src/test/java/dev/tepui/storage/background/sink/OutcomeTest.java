@@ -2,6 +2,7 @@ package dev.tepui.storage.background.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.ConnectException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,21 +50,20 @@ class OutcomeTest {
     }
 
     @Test
-    void shouldTellWhatTheReceiverSays() {
-        Outcome outcome = Outcome.of(new Poster.Response(400, null, " bad event \n"), NOW);
-
-        assertThat(outcome).isEqualTo(new Outcome.Refused(400, "HTTP 400: bad event"));
+    void shouldNotQuoteAMalformedResponse() {
+        assertThat(Outcome.of(new IllegalArgumentException("invalid version format: CARD=4111")))
+                .isEqualTo(new Outcome.Unavailable(Outcome.NO_STATUS, "IllegalArgumentException", 0));
     }
 
     @Test
     void shouldTellWhyThereIsNoAnswer() {
-        assertThat(Outcome.of(new CompletionException(new IllegalStateException("Connection refused"))))
+        assertThat(Outcome.of(new CompletionException(new ConnectException("Connection refused"))))
                 .isEqualTo(new Outcome.Unavailable(Outcome.NO_STATUS, "Connection refused", 0));
         assertThat(Outcome.of(new IllegalStateException()))
                 .isEqualTo(new Outcome.Unavailable(Outcome.NO_STATUS, "IllegalStateException", 0));
     }
 
     private static Outcome outcome(int status, String retryAfter) {
-        return Outcome.of(new Poster.Response(status, retryAfter, ""), NOW);
+        return Outcome.of(new Poster.Response(status, retryAfter), NOW);
     }
 }

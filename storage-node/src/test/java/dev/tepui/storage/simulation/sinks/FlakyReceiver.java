@@ -57,7 +57,7 @@ final class FlakyReceiver implements Poster {
 
     private void arrive(Post post, CompletableFuture<Response> answer) {
         if (down.contains(post.url())) {
-            answer(answer, new Response(503, null, "down"), 5);
+            answer(answer, new Response(503, null), 5);
             return;
         }
         if (random.nextDouble() >= failing) {
@@ -76,8 +76,8 @@ final class FlakyReceiver implements Poster {
                 fail(answer, (int) post.timeoutMillis());
                 time.schedule(() -> take(post), post.timeoutMillis() + random.nextInt(3_000));
             }
-            case 3 -> answer(answer, new Response(503, random.nextBoolean() ? "1" : null, "overloaded"), 5);
-            default -> answer(answer, new Response(500, null, ""), 5);
+            case 3 -> answer(answer, new Response(503, random.nextBoolean() ? "1" : null), 5);
+            default -> answer(answer, new Response(500, null), 5);
         }
     }
 
@@ -92,10 +92,10 @@ final class FlakyReceiver implements Poster {
     private Response take(Post post) {
         List<Arrival> events = events(post).stream().map(FlakyReceiver::arrival).toList();
         if (events.stream().anyMatch(event -> event.poison() && !event.deadLetter())) {
-            return new Response(422, null, "poison");
+            return new Response(422, null);
         }
         at(post.url()).addAll(events);
-        return new Response(200, null, "");
+        return new Response(200, null);
     }
 
     private static List<JsonObject> events(Post post) {

@@ -42,7 +42,7 @@ class SinkOutageTest {
         write(50);
         world.time.pass(60_000);
 
-        assertThat(backlog("shop").failure()).isEqualTo("HTTP 503: down");
+        assertThat(backlog("shop").failure()).isEqualTo("HTTP 503");
         assertThat(backlog("shop").oldestAtMillis()).isBetween(before, before + 1_000);
         assertThat(backlog("audit")).isEqualTo(Backlog.NONE);
         assertThat(received("http://shop")).isZero();
