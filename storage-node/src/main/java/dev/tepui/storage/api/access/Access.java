@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access;
 import dev.tepui.storage.api.access.signature.RequestHead;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operations;
+import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.Caller;
@@ -215,9 +216,19 @@ public final class Access {
          * observes lets nobody wait until it is known what he may do.
          */
         public CompletionStage<Void> permit(Call call, Operations.Entry entry) {
-            return mode == Mode.NONE
-                    ? PERMITTED
-                    : obeyed(call.caller(), parts.authorization().permit(call, entry));
+            if (mode == Mode.NONE) {
+                return PERMITTED;
+            }
+            CompletableFuture<PlanAuthorizer> decided =
+                    parts.authorization().permit(call, entry).toCompletableFuture();
+            boolean startsAfterwards = mode == Mode.REQUIRED || decided.isDone();
+            return obeyed(call.caller(), decided.thenAccept(authorizer -> {
+                if (authorizer != null && startsAfterwards) {
+                    // An operation can submit a plan twice, and one request counts as one refusal.
+                    call.requirePlanAuthorization(
+                            plans -> passed != null ? PERMITTED : obeyed(call.caller(), authorizer.authorize(plans)));
+                }
+            }));
         }
 
         /** The same for who has entered to ask how items are named; see {@link Authorization}. */

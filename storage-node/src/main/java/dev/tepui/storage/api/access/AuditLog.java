@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.CompiledStatement;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.wire.error.ApiError;
@@ -68,6 +69,16 @@ public final class AuditLog {
             ApiError passed) {
         boolean isRefused() {
             return passed != null || error != null && error.type().isAboutAccess();
+        }
+
+        /**
+         * Whether the whole request is known to have passed validation. A batch can succeed with invalid statements.
+         */
+        boolean isValidated() {
+            boolean wasCompiled = error == null
+                    || error.type() == ApiError.Type.CONDITIONAL_CHECK_FAILED
+                    || error.type().isAboutAccess() && call.requiresPlanAuthorization();
+            return wasCompiled && call.statements().stream().allMatch(CompiledStatement::isValid);
         }
 
         boolean isReadOnly() {
@@ -162,7 +173,7 @@ public final class AuditLog {
                 .member("userAgent", event.userAgent());
         identity(out.name("userIdentity"), event.caller().principal());
         if (event.error() != null) {
-            out.member("errorCode", event.error().type().shortName()).member("errorMessage", message(event.error()));
+            out.member("errorCode", event.error().type().shortName()).member("errorMessage", message(event));
         }
         if (event.passed() != null) {
             out.name("additionalEventData")
@@ -171,7 +182,8 @@ public final class AuditLog {
                     .endObject();
         }
         if (event.call() != null) {
-            String parameters = AuditedParameters.of(event.call().body());
+            String parameters = AuditedParameters.of(
+                    event.call().request().shape(), event.call().body(), event.isValidated());
             if (parameters != null) {
                 out.name("requestParameters").json(parameters);
             }
@@ -212,9 +224,11 @@ public final class AuditLog {
         return out.endObject().toBytes();
     }
 
-    /** What repeats the headers of a request may repeat its session's token. */
-    private static String message(ApiError error) {
-        return error.type().isAboutSender() ? null : error.getMessage();
+    /** Authentication errors can quote a session token, and the errors of item requests can quote values. */
+    private static String message(Event event) {
+        ApiError.Type type = event.error().type();
+        boolean canQuoteValues = OF_ITEMS.contains(event.operation()) && !type.isAboutAccess();
+        return type.isAboutSender() || canQuoteValues ? null : event.error().getMessage();
     }
 
     private static void identity(JsonText out, Principal principal) {
@@ -237,7 +251,7 @@ public final class AuditLog {
 
     private void resources(JsonText out, Event event) {
         out.beginArray();
-        List<String> arns = demands.of(event.operation(), event.call().request()).stream()
+        List<String> arns = demands.of(event.operation(), event.call()).stream()
                 .map(Demand::resource)
                 .filter(resource -> resource.startsWith("arn:"))
                 .distinct()

@@ -1,9 +1,11 @@
 package dev.tepui.storage.api.access;
 
+import dev.tepui.storage.wire.shape.Shape;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,10 +25,14 @@ final class AuditedParameters {
     /** Members that are lists of values. */
     private static final Set<String> VALUES = Set.of("Parameters", "SearchVector");
 
+    /** Members that contain keys, provided that the request is valid. */
+    private static final Set<String> KEYS = Set.of("ExclusiveStartKey", "Key", "Keys", "NextToken");
+
     private static final String STATEMENT = "Statement";
 
-    /** Texts and numbers of PartiQL. */
-    private static final Pattern LITERAL = Pattern.compile("'(?:[^']|'')*'|\\b[0-9][0-9.eE]*\\b");
+    /** The quoted names (group 1), literals and comments of a valid PartiQL statement. */
+    private static final Pattern TOKEN =
+            Pattern.compile("(\"[^\"]*+\")|'[^']*+'|`[^`]*+`|--[^\\r\\n]*+|/\\*(?s:.*?)\\*/|\\b[0-9][0-9.eE]*+");
 
     private static final String HIDDEN = "***";
 
@@ -36,10 +42,20 @@ final class AuditedParameters {
     /** A line is for people to read. */
     private static final int MAX_CHARACTERS = 100_000;
 
-    private AuditedParameters() {}
+    private final boolean isValidated;
 
-    /** The JSON to write for a request; null when it is so deep or long that only the API reads it. */
-    static String of(byte[] body) {
+    private AuditedParameters(boolean isValidated) {
+        this.isValidated = isValidated;
+    }
+
+    /**
+     * The JSON to write for a request, without the members that its shape does not have.
+     *
+     * @param isValidated whether the request has passed validation. Otherwise its keys, expressions and statements can
+     *     contain any value, and are hidden
+     * @return null when the request is so deep or long that only the API reads it
+     */
+    static String of(Shape shape, byte[] body, boolean isValidated) {
         if (body.length == 0) {
             return "{}";
         }
@@ -47,38 +63,58 @@ final class AuditedParameters {
             return null;
         }
         try {
-            String json = clean(new JsonObject(Buffer.buffer(body))).encode();
+            String json = new AuditedParameters(isValidated)
+                    .structure(shape, new JsonObject(Buffer.buffer(body)))
+                    .encode();
             return json.length() > MAX_CHARACTERS ? null : json;
         } catch (DecodeException strange) {
             return null;
         }
     }
 
-    private static JsonObject clean(JsonObject object) {
+    private JsonObject structure(Shape shape, JsonObject object) {
         JsonObject result = new JsonObject();
-        for (Map.Entry<String, Object> member : object) {
-            result.put(member.getKey(), clean(member.getKey(), member.getValue()));
+        for (Map.Entry<String, Object> entry : object) {
+            Shape.Member member = shape.member(entry.getKey());
+            if (member != null) {
+                result.put(member.name(), member(member, entry.getValue()));
+            }
         }
         return result;
     }
 
-    private static Object clean(String name, Object value) {
-        if (VALUES.contains(name)) {
+    private Object member(Shape.Member member, Object value) {
+        String name = member.name();
+        boolean needsValidation = KEYS.contains(name) || name.equals(STATEMENT) || name.endsWith("Expression");
+        if (VALUES.contains(name) || needsValidation && !isValidated) {
             return HIDDEN;
         }
-        if (name.equals(STATEMENT) && value instanceof String statement) {
-            return LITERAL.matcher(statement).replaceAll(HIDDEN);
+        if (OF_VALUES.contains(name)) {
+            return value instanceof JsonObject object ? new JsonArray(List.copyOf(object.fieldNames())) : HIDDEN;
         }
+        if (name.equals(STATEMENT) && value instanceof String statement) {
+            return TOKEN.matcher(statement).replaceAll(token -> token.group(1) == null ? HIDDEN : "$1");
+        }
+        return KEYS.contains(name) ? value : value(member.target(), value);
+    }
+
+    private Object value(Shape shape, Object value) {
         return switch (value) {
+            case JsonObject object when shape.kind() == Shape.Kind.STRUCTURE -> structure(shape, object);
             case JsonObject object
-            when OF_VALUES.contains(name) ->
-                new JsonArray(object.fieldNames().stream().toList());
-            case JsonObject object -> clean(object);
-            case JsonArray array -> {
-                JsonArray result = new JsonArray();
-                array.forEach(element -> result.add(clean("", element)));
+            when shape.kind() == Shape.Kind.MAP -> {
+                JsonObject result = new JsonObject();
+                object.forEach(entry -> result.put(entry.getKey(), value(shape.element(), entry.getValue())));
                 yield result;
             }
+            case JsonArray array
+            when shape.kind() == Shape.Kind.LIST -> {
+                JsonArray result = new JsonArray();
+                array.forEach(element -> result.add(value(shape.element(), element)));
+                yield result;
+            }
+            case JsonObject unexpected -> HIDDEN;
+            case JsonArray unexpected -> HIDDEN;
             case null, default -> value;
         };
     }

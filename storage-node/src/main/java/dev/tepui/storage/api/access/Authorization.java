@@ -2,6 +2,7 @@ package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operations;
+import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.model.identity.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,9 +17,10 @@ public interface Authorization {
      * Decides about a request whose shape is right, before its operation begins.
      *
      * @return completes when the operation may begin, and is complete on return whenever all is known that it takes;
-     *     completes exceptionally with the {@code ApiError} to answer instead
+     *     completes exceptionally with the {@code ApiError} to answer instead. Its value must authorize the plans of
+     *     the operation, and is null if no policy has conditions on them
      */
-    CompletionStage<Void> permit(Call call, Operations.Entry entry);
+    CompletionStage<PlanAuthorizer> permit(Call call, Operations.Entry entry);
 
     /**
      * Decides whether somebody may know how items are named: whoever may use any of them.

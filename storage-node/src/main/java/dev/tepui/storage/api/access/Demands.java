@@ -12,10 +12,11 @@ import static dev.tepui.storage.model.identity.Right.READ_ITEMS;
 import static dev.tepui.storage.model.identity.Right.UPDATE_TABLE;
 import static dev.tepui.storage.model.identity.Right.WRITE_ITEMS;
 
-import dev.tepui.storage.api.partiql.ParsedStatement;
-import dev.tepui.storage.api.partiql.StatementReader;
+import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.CompiledStatement;
+import dev.tepui.storage.api.operation.ItemPlan;
+import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.api.stream.StreamOperations;
-import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.identity.Right;
 import dev.tepui.storage.wire.json.TableName;
@@ -23,10 +24,10 @@ import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 
 /**
  * What requests want to do: one line for each operation. A request that its operation refuses, whoever calls, may want
@@ -37,8 +38,9 @@ final class Demands {
     private static final String SCALING = "application-autoscaling:";
     private static final String ALL = "*";
     private static final String TABLE = "table/";
-    private static final int SUBJECTS_MAX = 1_000;
-    private static final int SHORT_CHARACTERS = 1_000;
+    private static final Set<String> PARTIQL =
+            Set.of("BatchExecuteStatement", "ExecuteStatement", "ExecuteTransaction");
+    private static final Set<String> TRANSACTIONS = Set.of("TransactGetItems", "TransactWriteItems");
 
     /** Reads what a request wants; {@code action} is that of its operation. */
     @FunctionalInterface
@@ -49,8 +51,8 @@ final class Demands {
     private record Entry(String action, Reader reader) {}
 
     private final Map<String, Entry> entries = new HashMap<>();
-    /** Of short statements, by their texts: applications send the same ones with other parameters. */
-    private final Map<String, Optional<ParsedStatement.Subject>> subjects = new ConcurrentHashMap<>();
+    /** The operations that have their compiled plans authorized. */
+    private final Set<String> planned = new HashSet<>(PARTIQL);
 
     /** What the ARNs of tables, and of what belongs to them, begin with. */
     private final String arnStart;
@@ -59,6 +61,7 @@ final class Demands {
     Demands(String region) {
         arnStart = "arn:aws:dynamodb:" + region + ":" + Principal.ACCOUNT + ":" + TABLE;
         items();
+        planned.addAll(entries.keySet());
         tables();
         regions();
         copies();
@@ -71,26 +74,55 @@ final class Demands {
      *
      * @param operation as {@code Operations} calls it
      */
-    List<Demand> of(String operation, Structure request) {
+    List<Demand> of(String operation, Call call) {
+        if (PARTIQL.contains(operation)) {
+            return statements(call.statements());
+        }
         Entry entry = entries.get(operation);
         if (entry == null) {
             throw new IllegalStateException("Nobody has said what " + operation + " does to what");
         }
-        return entry.reader().read(entry.action(), request);
+        return entry.reader().read(entry.action(), call.request());
+    }
+
+    /** What the execution of a compiled plan requires. */
+    Demand of(String operation, ItemPlan plan) {
+        String table = plan.table().name();
+        Demand demand = item(operation, plan.kind(), path(table, plan.index()));
+        return new Demand(demand.action(), demand.resource(), table, demand.right(), plan);
+    }
+
+    /** Whether an operation compiles requests to plans. */
+    boolean hasPlans(String operation) {
+        return planned.contains(operation);
+    }
+
+    /** Statements, and the actions of a transaction, are authorized by what they do. */
+    private Demand item(String operation, ItemPlan.Kind kind, String path) {
+        boolean isPartiql = PARTIQL.contains(operation);
+        if (!isPartiql && !TRANSACTIONS.contains(operation)) {
+            return demand(DYNAMODB + operation, path, kind == ItemPlan.Kind.READ ? READ_ITEMS : WRITE_ITEMS);
+        }
+        String action = switch (kind) {
+            case READ -> isPartiql ? "PartiQLSelect" : "GetItem";
+            case CHECK -> isPartiql ? "PartiQLSelect" : "ConditionCheckItem";
+            case PUT -> isPartiql ? "PartiQLInsert" : "PutItem";
+            case UPDATE -> isPartiql ? "PartiQLUpdate" : "UpdateItem";
+            case DELETE -> isPartiql ? "PartiQLDelete" : "DeleteItem";
+        };
+        boolean reads = kind == ItemPlan.Kind.READ || kind == ItemPlan.Kind.CHECK;
+        return demand(DYNAMODB + action, path, reads ? READ_ITEMS : WRITE_ITEMS);
     }
 
     private void items() {
-        put("BatchExecuteStatement", statements("Statements"));
         put("BatchGetItem", batch(READ_ITEMS));
         put("BatchWriteItem", batch(WRITE_ITEMS));
         put("DeleteItem", table("TableName", WRITE_ITEMS));
-        put("ExecuteStatement", (action, request) -> statements(List.of(request)));
-        put("ExecuteTransaction", statements("TransactStatements"));
         put("GetItem", table("TableName", READ_ITEMS));
         put("PutItem", table("TableName", WRITE_ITEMS));
         put("Query", index());
         put("Scan", index());
-        put("SearchVectors", search());
+        put("SearchVectors", index());
         put("TransactGetItems", transaction());
         put("TransactWriteItems", transaction());
         put("UpdateItem", table("TableName", WRITE_ITEMS));
@@ -163,13 +195,13 @@ final class Demands {
         put("DescribeStream", arn("StreamArn", READ_ITEMS));
         put("GetRecords", (action, request) -> {
             String stream = StreamOperations.streamOf(request.string("ShardIterator"));
-            return stream == null ? List.of() : one(action, stream, READ_ITEMS, request);
+            return stream == null ? List.of() : one(action, stream, READ_ITEMS);
         });
         put("GetShardIterator", arn("StreamArn", READ_ITEMS));
         put(
                 "ListStreams",
                 (action, request) -> request.has("TableName")
-                        ? one(action, nameOf(request.string("TableName")) + "/stream/*", READ_ITEMS, request)
+                        ? one(action, nameOf(request.string("TableName")) + "/stream/*", READ_ITEMS)
                         : all(LIST_TABLES).read(action, request));
     }
 
@@ -200,7 +232,7 @@ final class Demands {
 
     /** The table that a member names, by its name or ARN. */
     private Reader table(String member, Right right) {
-        return (action, request) -> one(action, nameOf(request.string(member)), right, request);
+        return (action, request) -> one(action, nameOf(request.string(member)), right);
     }
 
     private Reader ifPresent(String member, Right right) {
@@ -214,7 +246,7 @@ final class Demands {
     }
 
     private static Reader all(Right right) {
-        return (action, request) -> List.of(new Demand(action, ALL, null, right, List.of(request)));
+        return (action, request) -> List.of(new Demand(action, ALL, null, right));
     }
 
     private static Reader both(Reader one, Reader other) {
@@ -227,39 +259,23 @@ final class Demands {
 
     /** A table, or what belongs to one, by its ARN. */
     private Reader arn(String member, Right right) {
-        return (action, request) -> one(action, pathIn(request.string(member)), right, request);
+        return (action, request) -> one(action, pathIn(request.string(member)), right);
     }
 
     private Reader index() {
-        return (action, request) -> {
-            String table = nameOf(request.string("TableName"));
-            String index = request.string("IndexName");
-            return one(action, index == null ? table : table + "/index/" + index, READ_ITEMS, request);
-        };
+        return (action, request) ->
+                one(action, path(nameOf(request.string("TableName")), request.string("IndexName")), READ_ITEMS);
     }
 
-    /** No policy can ask what a search names: the service does not tell it. */
-    private Reader search() {
-        return (action, request) -> List.of(demand(
-                action,
-                nameOf(request.string("TableName")) + "/index/" + request.string("IndexName"),
-                READ_ITEMS,
-                List.of()));
+    private static String path(String table, String indexOrNull) {
+        return indexOrNull == null ? table : table + "/index/" + indexOrNull;
     }
 
     private Reader batch(Right right) {
-        return (action, request) -> {
-            List<Demand> demands = new ArrayList<>();
-            ((Map<?, ?>) request.get("RequestItems")).forEach((table, wanted) -> {
-                List<?> parts = wanted instanceof List<?> list ? list : List.of(wanted);
-                demands.add(demand(
-                        action,
-                        nameOf((String) table),
-                        right,
-                        parts.stream().map(Structure.class::cast).toList()));
-            });
-            return demands;
-        };
+        return (action, request) -> ((Map<?, ?>) request.get("RequestItems"))
+                .keySet().stream()
+                        .map(table -> demand(action, nameOf((String) table), right))
+                        .toList();
     }
 
     /** Each action of a transaction is wanted as if it stood alone. */
@@ -268,60 +284,35 @@ final class Demands {
             List<Demand> demands = new ArrayList<>();
             for (Structure item : request.structures("TransactItems")) {
                 item.present().forEachRemaining(member -> {
-                    Structure part = item.structure(member.name());
                     boolean reads = member.name().equals("Get") || member.name().equals("ConditionCheck");
                     demands.add(demand(
                             DYNAMODB + member.name() + "Item",
-                            nameOf(part.string("TableName")),
-                            reads ? READ_ITEMS : WRITE_ITEMS,
-                            List.of(part)));
+                            nameOf(item.structure(member.name()).string("TableName")),
+                            reads ? READ_ITEMS : WRITE_ITEMS));
                 });
             }
             return demands;
         };
     }
 
-    private Reader statements(String member) {
-        return (action, request) -> statements(request.structures(member));
+    /** An invalid statement requires nothing: it is rejected for every caller. */
+    private List<Demand> statements(List<CompiledStatement> statements) {
+        return statements.stream()
+                .filter(CompiledStatement::isValid)
+                .map(compiled -> statement(compiled.statement()))
+                .toList();
     }
 
-    private List<Demand> statements(List<Structure> statements) {
-        List<Demand> demands = new ArrayList<>();
-        for (Structure part : statements) {
-            subject(part.string("Statement")).ifPresent(subject -> {
-                String table = nameOf(subject.table());
-                demands.add(demand(
-                        DYNAMODB + subject.action(),
-                        subject.index() == null ? table : table + "/index/" + subject.index(),
-                        subject.action().equals("PartiQLSelect") ? READ_ITEMS : WRITE_ITEMS,
-                        List.of(part)));
-            });
-        }
-        return demands;
-    }
-
-    /** Empty of a statement that is refused, whoever wants it: he is told what is wrong with it. */
-    private Optional<ParsedStatement.Subject> subject(String statement) {
-        Optional<ParsedStatement.Subject> known = subjects.get(statement);
-        if (known != null) {
-            return known;
-        }
-        Optional<ParsedStatement.Subject> subject = read(statement);
-        if (statement.length() <= SHORT_CHARACTERS) {
-            if (subjects.size() >= SUBJECTS_MAX) {
-                subjects.clear();
-            }
-            subjects.put(statement, subject);
-        }
-        return subject;
-    }
-
-    private static Optional<ParsedStatement.Subject> read(String statement) {
-        try {
-            return Optional.ofNullable(StatementReader.parse(statement).subject());
-        } catch (ExpressionException refused) {
-            return Optional.empty();
-        }
+    private Demand statement(Statement statement) {
+        String table = nameOf(statement.table());
+        String operation = "ExecuteStatement";
+        return switch (statement) {
+            case Statement.Select select -> item(operation, ItemPlan.Kind.READ, path(table, select.index()));
+            case Statement.Exists(var select) -> item(operation, ItemPlan.Kind.CHECK, path(table, select.index()));
+            case Statement.Insert ignored -> item(operation, ItemPlan.Kind.PUT, table);
+            case Statement.Change ignored -> item(operation, ItemPlan.Kind.UPDATE, table);
+            case Statement.Delete ignored -> item(operation, ItemPlan.Kind.DELETE, table);
+        };
     }
 
     private List<Demand> createTable(String action, Structure request) {
@@ -342,7 +333,7 @@ final class Demands {
     /** What is scaled: a table or an index of it. */
     private Reader scaled(Right right) {
         return (action, request) -> request.has("ResourceId")
-                ? List.of(scaled(action, request.string("ResourceId"), right, request))
+                ? List.of(scaled(action, request.string("ResourceId"), right))
                 : all(LIST_TABLES).read(action, request);
     }
 
@@ -350,21 +341,21 @@ final class Demands {
         List<String> ids = request.stringList("ResourceIds");
         return ids.isEmpty()
                 ? all(LIST_TABLES).read(action, request)
-                : ids.stream().map(id -> scaled(action, id, GET_TABLE, request)).toList();
+                : ids.stream().map(id -> scaled(action, id, GET_TABLE)).toList();
     }
 
-    private static Demand scaled(String action, String resourceId, Right right, Structure request) {
+    private static Demand scaled(String action, String resourceId, Right right) {
         String path = resourceId.startsWith(TABLE) ? resourceId.substring(TABLE.length()) : "";
-        return new Demand(action, ALL, tableIn(path), right, List.of(request));
+        return new Demand(action, ALL, tableIn(path), right);
     }
 
-    private List<Demand> one(String action, String path, Right right, Structure request) {
-        return List.of(demand(action, path, right, List.of(request)));
+    private List<Demand> one(String action, String path, Right right) {
+        return List.of(demand(action, path, right));
     }
 
     /** {@code path} is the table's name, and what follows it in the ARN of what belongs to it. */
-    private Demand demand(String action, String path, Right right, List<Structure> parts) {
-        return new Demand(action, arnStart + path, tableIn(path), right, parts);
+    private Demand demand(String action, String path, Right right) {
+        return new Demand(action, arnStart + path, tableIn(path), right);
     }
 
     private static String nameOf(String nameOrArn) {

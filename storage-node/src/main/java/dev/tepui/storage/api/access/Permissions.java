@@ -1,7 +1,9 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operations;
+import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Grant;
@@ -18,8 +20,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides by roles in Kubernetes and by policies, as IAM does by what is attached to identities and to resources. The
- * account itself may do everything. Strangers pass: where they must not, {@link Authentication} has refused them.
+ * Authorizes requests by Kubernetes RBAC and by policies, as IAM does by identity-based and resource-based policies.
+ * The pool's own key may do everything that no policy explicitly denies. Unauthenticated clients pass: where
+ * authentication is required, {@link Authentication} has already rejected them.
+ *
+ * <p>Actions and resources are authorized before the operation starts, so a client without access learns nothing about
+ * a table. If a policy has conditions on items, the decision is repeated for the operation's compiled plans.
  */
 public final class Permissions implements Authorization {
     private static final CompletableFuture<Void> PERMITTED = CompletableFuture.completedFuture(null);
@@ -51,19 +57,38 @@ public final class Permissions implements Authorization {
     }
 
     @Override
-    public CompletionStage<Void> permit(Call call, Operations.Entry entry) {
-        if (!(call.caller().principal() instanceof ServiceAccount who)) {
-            return PERMITTED;
+    public CompletionStage<PlanAuthorizer> permit(Call call, Operations.Entry entry) {
+        if (call.caller().principal() instanceof Principal.Stranger) {
+            return CompletableFuture.completedFuture(null);
         }
         try {
-            List<Demand> wanted = demands.of(entry.name(), call.request());
+            List<Demand> wanted = demands.of(entry.name(), call);
             Catalogue catalogue = known.get();
             // A table that has just been made may have a policy.
             return wanted.stream().allMatch(demand -> demand.table() == null || catalogue.get(demand.table()) != null)
-                    ? decide(who, wanted, policies(call, entry, catalogue))
-                    : latest.get().thenCompose(newer -> decide(who, wanted, policies(call, entry, newer)));
+                    ? authorizeRequest(call, entry.name(), wanted, catalogue)
+                    : latest.get().thenCompose(newer -> authorizeRequest(call, entry.name(), wanted, newer));
         } catch (RuntimeException refused) {
             return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    private CompletionStage<PlanAuthorizer> authorizeRequest(
+            Call call, String operation, List<Demand> wanted, Catalogue catalogue) {
+        RequestPolicies policies =
+                new RequestPolicies(operation, call, catalogue, epochMillis.getAsLong(), demands.hasPlans(operation));
+        return decide(call.caller().principal(), wanted, policies)
+                .thenApply(permitted -> policies.needsPlans() ? plans -> authorizePlans(call, operation, plans) : null);
+    }
+
+    private CompletionStage<Void> authorizePlans(Call call, String operation, List<ItemPlan> plans) {
+        try {
+            return decide(
+                    call.caller().principal(),
+                    plans.stream().map(plan -> demands.of(operation, plan)).toList(),
+                    new RequestPolicies(operation, call, null, epochMillis.getAsLong(), false));
+        } catch (RuntimeException denied) {
+            return CompletableFuture.failedFuture(denied);
         }
     }
 
@@ -83,17 +108,16 @@ public final class Permissions implements Authorization {
                 : latest.get().thenCompose(newer -> new ItemUsers(rights, who, use).permit(name, newer.get(name)));
     }
 
-    private RequestPolicies policies(Call call, Operations.Entry entry, Catalogue catalogue) {
-        return new RequestPolicies(entry.name(), call, catalogue, epochMillis.getAsLong());
-    }
-
     /** Throws the refusal when nobody need be asked for it. */
-    private CompletionStage<Void> decide(ServiceAccount who, List<Demand> wanted, RequestPolicies policies) {
+    private CompletionStage<Void> decide(Principal caller, List<Demand> wanted, RequestPolicies policies) {
         List<Demand> unsettled = null;
         for (Demand demand : wanted) {
             Verdict ofResource = policies.ofResource(demand);
             if (ofResource == Verdict.DENIED) {
-                throw denied(who, demand, "with an explicit deny in a resource-based policy");
+                throw denied(caller, demand, "with an explicit deny in a resource-based policy");
+            }
+            if (!(caller instanceof ServiceAccount who)) {
+                continue;
             }
             boolean needsNoRight = ofResource != Verdict.SILENT || demand.right() == null;
             Boolean allowed = needsNoRight ? Boolean.TRUE : rights.now(who, grant(demand));
@@ -107,7 +131,7 @@ public final class Permissions implements Authorization {
                 checkSession(who, demand, policies, ofResource == Verdict.ALLOWED_TO_SESSION);
             }
         }
-        return unsettled == null ? PERMITTED : ask(who, unsettled, policies);
+        return unsettled == null ? PERMITTED : ask((ServiceAccount) caller, unsettled, policies);
     }
 
     /**

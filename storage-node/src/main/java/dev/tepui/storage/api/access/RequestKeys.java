@@ -1,18 +1,15 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.api.operation.Mentions;
+import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Numbers;
 import dev.tepui.storage.model.policy.ConditionKey;
 import dev.tepui.storage.model.policy.Question;
-import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
@@ -28,25 +25,49 @@ final class RequestKeys implements Question.Keys {
     private static final Set<String> TRANSACTIONS =
             Set.of("TransactGetItems", "TransactWriteItems", "ExecuteTransaction");
 
+    private static final String ALL_ATTRIBUTES = "ALL_ATTRIBUTES";
+
+    /** Actions without a plan that return or copy whole items. */
+    private static final Set<String> OF_WHOLE_ITEMS = Set.of(
+            "dynamodb:ExportTableToPointInTime",
+            "dynamodb:GetRecords",
+            "dynamodb:RestoreTableFromBackup",
+            "dynamodb:RestoreTableToPointInTime");
+
     private final String operation;
     private final Call call;
     private final Demand demand;
-    private final Table table;
+    private final boolean awaitsPlan;
     private final long nowMillis;
     private final Map<ConditionKey, List<String>> found = new EnumMap<>(ConditionKey.class);
-    private List<Mentions> mentions;
+    private boolean needsPlan;
 
-    /** {@code tableOrNull} is the demand's, if it exists. */
-    RequestKeys(String operation, Call call, Demand demand, Table tableOrNull, long nowMillis) {
+    /** {@code awaitsPlan} specifies that the operation has yet to compile the plan of this demand. */
+    RequestKeys(String operation, Call call, Demand demand, boolean awaitsPlan, long nowMillis) {
         this.operation = operation;
         this.call = call;
         this.demand = demand;
-        this.table = tableOrNull;
+        this.awaitsPlan = awaitsPlan;
         this.nowMillis = nowMillis;
+    }
+
+    /** Whether a policy has asked for a key that only the plan can supply. */
+    boolean needsPlan() {
+        return needsPlan;
+    }
+
+    @Override
+    public boolean isPending(ConditionKey key) {
+        boolean isPending = awaitsPlan && key.isOfPlan();
+        needsPlan |= isPending;
+        return isPending;
     }
 
     @Override
     public List<String> values(ConditionKey key) {
+        if (isPending(key)) {
+            return List.of();
+        }
         List<String> values = found.get(key);
         if (values == null) {
             values = find(key);
@@ -57,25 +78,24 @@ final class RequestKeys implements Question.Keys {
 
     private List<String> find(ConditionKey key) {
         Caller caller = call.caller();
+        ItemPlan plan = demand.plan();
         return switch (key) {
             case LEADING_KEYS, FIRST_PARTITION_KEY_VALUES -> partitionKeys(0);
             case SECOND_PARTITION_KEY_VALUES -> partitionKeys(1);
             case THIRD_PARTITION_KEY_VALUES -> partitionKeys(2);
             case FOURTH_PARTITION_KEY_VALUES -> partitionKeys(3);
-            case ATTRIBUTES ->
-                mentions().stream()
-                        .flatMap(part -> part.attributes().stream())
-                        .distinct()
-                        .toList();
-            case SELECT -> first(Mentions::select);
-            case RETURN_VALUES -> first(Mentions::returnValues);
-            case RETURN_CONSUMED_CAPACITY -> {
-                Structure request = call.request();
-                String member = "ReturnConsumedCapacity";
-                yield one(request.shape().member(member) == null ? null : request.string(member));
-            }
+            case ATTRIBUTES -> plan == null ? List.of() : List.copyOf(plan.attributes());
+            case SELECT -> one(select(plan));
+            case RETURN_VALUES -> one(returnValues(plan));
+            case RETURN_CONSUMED_CAPACITY -> one(parameter("ReturnConsumedCapacity"));
             case ENCLOSING_OPERATION -> one(TRANSACTIONS.contains(operation) ? operation : null);
-            case FULL_TABLE_SCAN -> first(Mentions::readsAll);
+            case FULL_TABLE_SCAN ->
+                one(
+                        plan != null
+                                        && plan.kind() == ItemPlan.Kind.READ
+                                        && demand.action().equals("dynamodb:PartiQLSelect")
+                                ? plan.partitionKeys().isEmpty()
+                                : null);
             case PRINCIPAL_ARN ->
                 one(
                         caller.principal() instanceof Principal.ServiceAccount account
@@ -101,44 +121,46 @@ final class RequestKeys implements Question.Keys {
                 : List.of();
     }
 
-    /** All parts of a demand say the same, but for writes of a batch, which have none of these members. */
-    private List<String> first(Function<Mentions, Object> value) {
-        return mentions().isEmpty() ? List.of() : one(value.apply(mentions().get(0)));
-    }
-
-    private List<String> partitionKeys(int position) {
-        List<String> values = new ArrayList<>();
-        for (Mentions part : mentions()) {
-            for (List<AttributeValue> key : part.partitionKeys()) {
-                if (key.size() > position) {
-                    values.add(text(key.get(position)));
-                }
-            }
+    private String select(ItemPlan planOrNull) {
+        if (planOrNull == null) {
+            return OF_WHOLE_ITEMS.contains(demand.action()) ? ALL_ATTRIBUTES : null;
         }
-        return values;
-    }
-
-    /** A key has no other types; what has is refused by its operation. */
-    private static String text(AttributeValue value) {
-        return switch (value) {
-            case AttributeValue.S(var text) -> text;
-            case AttributeValue.N(var number) -> Numbers.text(number);
-            case AttributeValue.B(var bytes) -> Base64.getEncoder().encodeToString(bytes.array());
-            default -> throw ApiError.validation("The provided key element does not match the schema");
+        return switch (planOrNull.kind()) {
+            case READ -> planOrNull.returned();
+            // A check is granted like a read, and its failure can return the whole item.
+            case CHECK -> planOrNull.returned() == null ? null : ALL_ATTRIBUTES;
+            case PUT, UPDATE, DELETE -> null;
         };
     }
 
-    private List<Mentions> mentions() {
-        if (mentions == null) {
-            if (table == null && demand.table() != null) {
-                throw ApiError.tableNotFound();
-            }
-            mentions = table == null
-                    ? List.of()
-                    : demand.parts().stream()
-                            .map(part -> Mentions.of(part, table))
-                            .toList();
+    /** IAM distinguishes an explicit NONE from an absent parameter, although both return nothing. */
+    private String returnValues(ItemPlan planOrNull) {
+        if (planOrNull == null || planOrNull.kind() == ItemPlan.Kind.READ) {
+            return null;
         }
-        return mentions;
+        return planOrNull.returned() == null ? parameter("ReturnValues") : planOrNull.returned();
+    }
+
+    private String parameter(String name) {
+        Structure request = call.request();
+        return request.shape().member(name) == null ? null : request.string(name);
+    }
+
+    private List<String> partitionKeys(int position) {
+        return demand.plan() == null
+                ? List.of()
+                : demand.plan().partitionKeys().stream()
+                        .filter(key -> key.size() > position)
+                        .map(key -> text(key.get(position)))
+                        .toList();
+    }
+
+    private static String text(AttributeValue key) {
+        return switch (key) {
+            case AttributeValue.S(var text) -> text;
+            case AttributeValue.N(var number) -> Numbers.text(number);
+            case AttributeValue.B(var bytes) -> Base64.getEncoder().encodeToString(bytes.array());
+            default -> throw new IllegalArgumentException("A key cannot have the type " + key.typeName());
+        };
     }
 }

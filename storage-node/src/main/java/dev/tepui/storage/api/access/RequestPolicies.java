@@ -8,7 +8,7 @@ import dev.tepui.storage.model.policy.Question;
 import dev.tepui.storage.model.policy.Verdict;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.Table;
-import java.util.List;
+import java.util.Set;
 
 /**
  * What policies say about the demands of one request. Costs next to nothing where there are none. One thread.
@@ -25,31 +25,44 @@ import java.util.List;
  *   <li>Otherwise it may.
  * </ol>
  *
- * Root needs not be asked about: no policy limits it. Both may throw what the operation would: a policy that wants to
- * know which keys a request names may find that it names them wrongly.
+ * Only step 1 applies to the pool's own key, and not to the actions that manage policies.
  */
 public final class RequestPolicies {
     /** What the ARNs of streams have after that of their table. */
     private static final String STREAM = "/stream/";
 
+    /** The pool's own key can always manage policies, so that no policy locks everyone out. */
+    private static final Set<String> POLICY_MANAGEMENT =
+            Set.of("dynamodb:DeleteResourcePolicy", "dynamodb:GetResourcePolicy", "dynamodb:PutResourcePolicy");
+
     private final String operation;
     private final Call call;
     private final Catalogue catalogue;
     private final long nowMillis;
+    private final boolean awaitsPlans;
+    private boolean needsPlans;
 
     /**
      * Of a request that has been read.
      *
      * @param operation its name, as {@code Operations.Entry} has it
      * @param catalogue has the tables' policies. A table that it does not know may have one: then the latest catalogue
-     *     must be asked
+     *     must be asked. Not used for a demand with a plan, which has its own table
      * @param nowMillis the time, epoch milliseconds
+     * @param awaitsPlans whether the operation has yet to compile its plans. Verdicts are then the most favourable that
+     *     any plan can get
      */
-    RequestPolicies(String operation, Call call, Catalogue catalogue, long nowMillis) {
+    RequestPolicies(String operation, Call call, Catalogue catalogue, long nowMillis, boolean awaitsPlans) {
         this.operation = operation;
         this.call = call;
         this.catalogue = catalogue;
         this.nowMillis = nowMillis;
+        this.awaitsPlans = awaitsPlans;
+    }
+
+    /** Whether a verdict so far depends on the plans, which must then be authorized too. */
+    boolean needsPlans() {
+        return needsPlans;
     }
 
     /**
@@ -58,10 +71,14 @@ public final class RequestPolicies {
      * @param action with its service
      */
     public static boolean denies(Policy policy, Call call, String action, String resource, long nowMillis) {
-        Demand demand = new Demand(action, resource, null, null, List.of());
+        Demand demand = new Demand(action, resource, null, null);
         Question question = new Question(
-                call.caller().principal(), action, resource, new RequestKeys("", call, demand, null, nowMillis));
-        return !(call.caller().principal() instanceof Principal.Root) && policy.verdict(question) == Verdict.DENIED;
+                call.caller().principal(), action, resource, new RequestKeys("", call, demand, false, nowMillis));
+        return !isExempt(call, action) && policy.verdict(question) == Verdict.DENIED;
+    }
+
+    private static boolean isExempt(Call call, String action) {
+        return call.caller().principal() instanceof Principal.Root && POLICY_MANAGEMENT.contains(action);
     }
 
     /** By the policy of the table or stream that the demand is about; SILENT when it has none. */
@@ -70,7 +87,9 @@ public final class RequestPolicies {
         String policy = table == null
                 ? null
                 : PolicyChange.present(table.definition(), demand.resource().contains(STREAM));
-        return policy == null ? Verdict.SILENT : ask(PolicyTexts.OF_RESOURCES.get(policy), demand);
+        return policy == null || isExempt(call, demand.action())
+                ? Verdict.SILENT
+                : ask(PolicyTexts.OF_RESOURCES.get(policy), demand);
     }
 
     /** By the policy that limits the caller's session; ALLOWED when nothing does. */
@@ -81,14 +100,17 @@ public final class RequestPolicies {
     }
 
     private Table tableOf(Demand demand) {
+        if (demand.plan() != null) {
+            return demand.plan().table();
+        }
         return demand.table() == null ? null : catalogue.get(demand.table());
     }
 
     private Verdict ask(Policy policy, Demand demand) {
-        return policy.verdict(new Question(
-                call.caller().principal(),
-                demand.action(),
-                demand.resource(),
-                new RequestKeys(operation, call, demand, tableOf(demand), nowMillis)));
+        RequestKeys keys = new RequestKeys(operation, call, demand, awaitsPlans, nowMillis);
+        Verdict verdict =
+                policy.verdict(new Question(call.caller().principal(), demand.action(), demand.resource(), keys));
+        needsPlans |= keys.needsPlan();
+        return verdict;
     }
 }

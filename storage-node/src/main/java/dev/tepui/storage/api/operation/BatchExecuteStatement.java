@@ -3,14 +3,12 @@ package dev.tepui.storage.api.operation;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.api.partiql.WholeKey;
 import dev.tepui.storage.model.command.ItemKey;
-import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.shape.Structure;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,22 +29,6 @@ final class BatchExecuteStatement implements Operation {
     private final StatementWriter writer;
 
     /**
-     * A statement of the batch.
-     *
-     * @param statement null when it could not be read
-     * @param failure why, otherwise null
-     */
-    private record Part(Structure request, Statement statement, RuntimeException failure) {
-        static Part of(Structure request) {
-            try {
-                return new Part(request, StatementText.of(request).read(), null);
-            } catch (ApiError | ExpressionException refused) {
-                return new Part(request, null, refused);
-            }
-        }
-    }
-
-    /**
      * What has become of a statement.
      *
      * @param table its name; null when it could not be said which item the statement is about
@@ -55,7 +37,7 @@ final class BatchExecuteStatement implements Operation {
      * @param error null when it has not
      */
     private record Response(String table, Consumer<JsonOutput> item, CapacityUnits units, ApiError error) {
-        static Response failed(Part part, boolean found, ApiError error) {
+        static Response failed(CompiledStatement part, boolean found, ApiError error) {
             return new Response(found ? StatementText.tableOf(part.statement()) : null, null, null, error);
         }
     }
@@ -72,10 +54,7 @@ final class BatchExecuteStatement implements Operation {
     @Override
     public CompletionStage<Answer> handle(Call call) {
         Capacity capacity = Capacity.of(call.request());
-        List<Part> parts = new ArrayList<>();
-        for (Object request : (List<?>) call.request().get("Statements")) {
-            parts.add(Part.of((Structure) request));
-        }
+        List<CompiledStatement> parts = call.statements();
         checkKind(parts);
         List<Integer> all = IntStream.range(0, parts.size()).boxed().toList();
         return forEach(all, i -> key(call, parts.get(i))).thenCompose(keys -> {
@@ -88,10 +67,10 @@ final class BatchExecuteStatement implements Operation {
         });
     }
 
-    private static void checkKind(List<Part> parts) {
+    private static void checkKind(List<CompiledStatement> parts) {
         Set<Boolean> kinds = new HashSet<>();
-        for (Part part : parts) {
-            if (part.statement() != null) {
+        for (CompiledStatement part : parts) {
+            if (part.isValid()) {
                 kinds.add(part.statement().isRead());
             }
         }
@@ -128,8 +107,11 @@ final class BatchExecuteStatement implements Operation {
                 .thenApply(done -> running.stream().map(CompletableFuture::join).toList());
     }
 
-    /** The item that a statement is about; empty when that cannot be said, which doing it will tell again. */
-    private CompletionStage<Optional<ItemKey>> key(Call call, Part part) {
+    /**
+     * The item that a statement is about; empty if the statement is invalid, which its execution reports. The statement
+     * is authorized here too, so that a denial fails the batch before any statement runs.
+     */
+    private CompletionStage<Optional<ItemKey>> key(Call call, CompiledStatement part) {
         return attempt(
                 part,
                 statement -> tables.withTables(call, List.of(StatementText.tableOf(statement)), found -> {
@@ -137,12 +119,29 @@ final class BatchExecuteStatement implements Operation {
                     ItemKey key = statement instanceof Statement.Select select
                             ? wanted(table, select, part.request()).key()
                             : StatementWriter.key(table, statement);
-                    return CompletableFuture.completedFuture(Optional.of(key));
+                    return call.execute(
+                            () -> plans(table, part), () -> CompletableFuture.completedFuture(Optional.of(key)));
                 }),
                 error -> Optional.empty());
     }
 
-    private CompletionStage<Response> execute(Call call, Part part, Optional<ItemKey> key, Capacity capacity) {
+    /** No plan if the statement does not fit the table: then nothing of it is executed. */
+    private static List<ItemPlan> plans(TableAccess table, CompiledStatement part) {
+        try {
+            if (part.statement() instanceof Statement.Select select) {
+                Wanted wanted = wanted(table, select, part.request());
+                return List.of(ItemPlan.ofReads(table, List.of(wanted.key()), wanted.options()));
+            }
+            StatementWriter.Prepared write =
+                    StatementWriter.prepare(table, part.statement(), asked(part, Capacity.NONE));
+            return List.of(ItemPlan.ofWrite(table, write.command(), write.returnValues()));
+        } catch (ApiError | ExpressionException invalid) {
+            return List.of();
+        }
+    }
+
+    private CompletionStage<Response> execute(
+            Call call, CompiledStatement part, Optional<ItemKey> key, Capacity capacity) {
         return attempt(
                 part,
                 statement -> statement instanceof Statement.Select select
@@ -152,23 +151,21 @@ final class BatchExecuteStatement implements Operation {
                 error -> Response.failed(part, key.isPresent(), error));
     }
 
-    private static StatementWriter.Asked asked(Part part, Capacity capacity) {
+    private static StatementWriter.Asked asked(CompiledStatement part, Capacity capacity) {
         return new StatementWriter.Asked(StatementText.wantsItemOnFailure(part.request()), capacity);
     }
 
-    /** What is a client's mistake, or a group's failure, is an outcome; a fault of the program fails the batch. */
+    /** What is a client's mistake, or a group's failure, is an outcome; a denial or a bug fails the batch. */
     private static <T> CompletionStage<T> attempt(
-            Part part, Function<Statement, CompletionStage<T>> work, Function<ApiError, T> failed) {
+            CompiledStatement part, Function<Statement, CompletionStage<T>> work, Function<ApiError, T> failed) {
         CompletionStage<T> attempt;
         try {
-            if (part.failure() != null) {
-                throw part.failure();
-            }
             attempt = work.apply(part.statement());
         } catch (RuntimeException refused) {
             attempt = CompletableFuture.failedFuture(refused);
         }
         return attempt.exceptionallyCompose(failure -> Failures.toApiError(failure)
+                .filter(error -> !error.type().isAboutAccess())
                 .<CompletionStage<T>>map(error -> CompletableFuture.completedFuture(failed.apply(error)))
                 .orElseGet(() -> CompletableFuture.failedFuture(failure)));
     }
@@ -186,19 +183,12 @@ final class BatchExecuteStatement implements Operation {
             TableAccess table = found.get(0);
             Wanted wanted = wanted(table, select, request);
             ReadOptions options = wanted.options();
-            table.admission().beginRead(call, null);
-            return call.reads(groups)
-                    .read(groups.groupOf(wanted.key().hash()), new Read.GetItem(wanted.key()), options.consistent())
-                    .thenApply(GetItem::item)
-                    .thenApply(item -> {
-                        CapacityUnits units = CapacityUnits.ofTable(options.units(item));
-                        call.hasRead(table, units);
-                        return new Response(
-                                table.definition().name(),
-                                item == null ? null : out -> options.write(out, item),
-                                units,
-                                null);
-                    });
+            return GetItem.read(call, groups, table, wanted.key(), options)
+                    .thenApply(item -> new Response(
+                            table.definition().name(),
+                            item == null ? null : out -> options.write(out, item),
+                            CapacityUnits.ofTable(options.units(item)),
+                            null));
         });
     }
 

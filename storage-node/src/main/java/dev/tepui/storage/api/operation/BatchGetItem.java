@@ -53,6 +53,18 @@ final class BatchGetItem implements Operation {
             }
             return new Wanted(name, request, keys, options);
         }
+
+        TableRead on(TableAccess table) {
+            options.checkPaths(table);
+            return new TableRead(table, keys.stream().map(table::keyOf).toList(), options);
+        }
+    }
+
+    /** The validated reads from one table. */
+    private record TableRead(TableAccess table, List<ItemKey> keys, ReadOptions options) {
+        ItemPlan plan() {
+            return ItemPlan.ofReads(table, keys, options);
+        }
     }
 
     BatchGetItem(TableLookup tables, Groups groups) {
@@ -66,18 +78,23 @@ final class BatchGetItem implements Operation {
         List<String> names =
                 wanted.stream().map(part -> TableName.resolve(part.name())).toList();
         Capacity capacity = Capacity.of(call.request());
-        return tables.withTables(
-                call,
-                names,
-                found -> Batch.run(calls(call, wanted, found), BatchGetItem::room)
-                        .thenApply(outcomes -> {
-                            List<Part> parts = parts(wanted, outcomes);
-                            for (int i = 0; i < parts.size(); i++) {
-                                Part part = parts.get(i);
-                                call.hasRead(found.get(i), part.units(), part.processed);
-                            }
-                            return out -> write(out, parts, capacity);
-                        }));
+        return tables.withTables(call, names, found -> {
+            List<TableRead> reads = new ArrayList<>();
+            for (int i = 0; i < wanted.size(); i++) {
+                reads.add(wanted.get(i).on(found.get(i)));
+            }
+            return call.execute(
+                            () -> reads.stream().map(TableRead::plan).toList(),
+                            () -> Batch.run(calls(call, reads), BatchGetItem::room))
+                    .thenApply(outcomes -> {
+                        List<Part> parts = parts(wanted, outcomes);
+                        for (int i = 0; i < parts.size(); i++) {
+                            Part part = parts.get(i);
+                            call.hasRead(found.get(i), part.units(), part.processed);
+                        }
+                        return out -> write(out, parts, capacity);
+                    });
+        });
     }
 
     /** What is wanted of each item is looked at before the keys, of all tables together. */
@@ -100,15 +117,13 @@ final class BatchGetItem implements Operation {
         return wanted;
     }
 
-    private List<Supplier<CompletionStage<Bytes>>> calls(Call call, List<Wanted> wanted, List<TableAccess> found) {
+    private List<Supplier<CompletionStage<Bytes>>> calls(Call call, List<TableRead> tableReads) {
         CountedReads reads = call.reads(groups);
         List<Supplier<CompletionStage<Bytes>>> calls = new ArrayList<>();
-        for (int i = 0; i < wanted.size(); i++) {
-            TableAccess table = found.get(i);
-            ReadOptions options = wanted.get(i).options();
-            options.checkPaths(table);
-            for (Map<String, AttributeValue> key : wanted.get(i).keys()) {
-                ItemKey itemKey = table.keyOf(key);
+        for (TableRead read : tableReads) {
+            TableAccess table = read.table();
+            ReadOptions options = read.options();
+            for (ItemKey itemKey : read.keys()) {
                 calls.add(() -> {
                     table.admission().beginRead(call, null);
                     return reads.read(groups.groupOf(itemKey.hash()), new Read.GetItem(itemKey), options.consistent())

@@ -95,15 +95,28 @@ final class BatchWriteItem implements Operation {
                 wanted.stream().map(part -> TableName.resolve(part.name())).toList();
         Capacity capacity = Capacity.of(request);
         boolean metrics = "SIZE".equals(request.string("ReturnItemCollectionMetrics"));
-        return tables.withTables(
-                call,
-                names,
-                found -> write(call, tables(wanted, found), commands(wanted, found, capacity))
-                        .thenApply(outcomes -> {
-                            List<Part> parts = parts(wanted, found, outcomes);
-                            parts.forEach(part -> part.count(call));
-                            return out -> write(out, parts, capacity, metrics);
-                        }));
+        return tables.withTables(call, names, found -> {
+            List<Command.OfItem> commands = commands(wanted, found, capacity);
+            return call.execute(
+                            () -> plans(wanted, found, commands), () -> write(call, tables(wanted, found), commands))
+                    .thenApply(outcomes -> {
+                        List<Part> parts = parts(wanted, found, outcomes);
+                        parts.forEach(part -> part.count(call));
+                        return out -> write(out, parts, capacity, metrics);
+                    });
+        });
+    }
+
+    /** One plan for each table, as in IAM. */
+    private static List<ItemPlan> plans(List<Wanted> wanted, List<TableAccess> found, List<Command.OfItem> commands) {
+        List<ItemPlan> plans = new ArrayList<>();
+        int from = 0;
+        for (int i = 0; i < wanted.size(); i++) {
+            int to = from + wanted.get(i).writes().size();
+            plans.add(ItemPlan.ofBatch(found.get(i), commands.subList(from, to)));
+            from = to;
+        }
+        return plans;
     }
 
     private static List<Wanted> wanted(Map<?, ?> requestItems) {
@@ -150,7 +163,7 @@ final class BatchWriteItem implements Operation {
     private CompletionStage<List<Batch.Outcome<Reply>>> write(
             Call call, List<TableAccess> tablesOf, List<Command.OfItem> commands) {
         if (poolVersion.isAtLeast(PoolVersion.SPLITS)) {
-            return writer.writeAll(call, tablesOf, commands).thenApply(outcomes -> {
+            return writer.submitAll(call, tablesOf, commands).thenApply(outcomes -> {
                 outcomes.stream().filter(outcome -> !outcome.failed()).forEach(outcome -> checked(outcome.value()));
                 return Batch.requireAnswer(outcomes);
             });
@@ -159,7 +172,7 @@ final class BatchWriteItem implements Operation {
         for (int i = 0; i < commands.size(); i++) {
             TableAccess table = tablesOf.get(i);
             Command.OfItem command = commands.get(i);
-            writes.add(() -> writer.write(call, table, command).thenApply(BatchWriteItem::checked));
+            writes.add(() -> writer.submit(call, table, command).thenApply(BatchWriteItem::checked));
         }
         return Batch.run(writes, outcomes -> WRITES_MAX);
     }

@@ -6,7 +6,10 @@ import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.shape.Structure;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /** One request on its way through the node. One thread at a time. */
@@ -17,6 +20,12 @@ public final class Call {
     private final Allowance allowance;
     private final TableUsage usage;
     private Invocation invocation;
+    /** Null until they are needed. */
+    private List<CompiledStatement> statements;
+    /** Null if the request has been authorized whatever items it accesses. */
+    private PlanAuthorizer planAuthorizer;
+
+    private volatile boolean hasAuthorizedPlan;
 
     /** Of the body, which is large when many items are written; null before it is asked for. */
     private Integer checksum;
@@ -93,8 +102,49 @@ public final class Call {
         return body;
     }
 
+    /** The PartiQL statements of the request, compiled on first use; empty for other operations. */
+    public List<CompiledStatement> statements() {
+        if (statements == null) {
+            statements = CompiledStatement.allOf(request);
+        }
+        return statements;
+    }
+
+    /** Requires the operation to have its plans authorized before it executes them. Call before it starts. */
+    public void requirePlanAuthorization(PlanAuthorizer authorizer) {
+        planAuthorizer = authorizer;
+    }
+
+    /** Whether the request has passed the first step of authorization, and its plans decide the rest. */
+    public boolean requiresPlanAuthorization() {
+        return planAuthorizer != null;
+    }
+
+    /**
+     * Runs {@code execution} once its plans are authorized. Every access to items goes through this method.
+     *
+     * @param plans is called only if a policy has conditions on items
+     */
+    <T> CompletionStage<T> execute(Supplier<List<ItemPlan>> plans, Supplier<CompletionStage<T>> execution) {
+        if (planAuthorizer == null) {
+            return execution.get();
+        }
+        return planAuthorizer.authorize(plans.get()).thenCompose(authorized -> {
+            hasAuthorizedPlan = true;
+            return execution.get();
+        });
+    }
+
+    /** Fails closed if an operation accesses items without {@link #execute}. */
+    void checkAuthorized() {
+        if (planAuthorizer != null && !hasAuthorizedPlan) {
+            throw new IllegalStateException(request.shape().name() + " accesses items without an authorized plan");
+        }
+    }
+
     /** Reads by {@code groups} on the account of this request. */
     public CountedReads reads(Groups groups) {
+        checkAuthorized();
         return new CountedReads(groups, allowance);
     }
 

@@ -20,9 +20,10 @@ final class ExecuteStatement implements Operation {
     @Override
     public CompletionStage<Answer> handle(Call call) {
         Structure request = call.request();
-        StatementText text = StatementText.of(request);
+        CompiledStatement compiled = call.statements().getFirst();
+        StatementText text = compiled.text();
         Capacity capacity = Capacity.of(request);
-        Statement statement = text.read();
+        Statement statement = compiled.statement();
         if (statement instanceof Statement.Select select) {
             String token = request.string("NextToken");
             SelectReader.Asked asked = new SelectReader.Asked(

@@ -60,11 +60,11 @@ final class ExecuteTransaction implements Operation {
     @Override
     public CompletionStage<Answer> handle(Call call) {
         List<Structure> requests = call.request().structures("TransactStatements");
-        List<StatementText> texts = requests.stream().map(StatementText::of).toList();
-        List<ParsedStatement> parsed = parse(texts);
+        List<CompiledStatement> compiled = call.statements();
+        List<ParsedStatement> parsed = parse(compiled);
         List<Statement> statements = new ArrayList<>();
         for (int i = 0; i < parsed.size(); i++) {
-            statements.add(statement(i, parsed.get(i), texts.get(i)));
+            statements.add(statement(i, compiled.get(i)));
         }
         CompletionStage<Answer> answer =
                 parsed.get(0).isRead() ? read(call, statements) : write(call, requests, statements);
@@ -135,11 +135,11 @@ final class ExecuteTransaction implements Operation {
                 });
     }
 
-    private static List<ParsedStatement> parse(List<StatementText> texts) {
+    private static List<ParsedStatement> parse(List<CompiledStatement> statements) {
         List<ParsedStatement> parsed = new ArrayList<>();
-        for (StatementText text : texts) {
+        for (CompiledStatement statement : statements) {
             try {
-                parsed.add(text.parse());
+                parsed.add(statement.parsed());
             } catch (ExpressionException refused) {
                 throw refused(parsed.size(), refused);
             }
@@ -151,9 +151,9 @@ final class ExecuteTransaction implements Operation {
         return parsed;
     }
 
-    private static Statement statement(int number, ParsedStatement parsed, StatementText text) {
+    private static Statement statement(int number, CompiledStatement compiled) {
         try {
-            Statement statement = text.read(parsed);
+            Statement statement = compiled.statement();
             StatementText.tableOf(statement);
             return statement;
         } catch (ApiError | ExpressionException refused) {

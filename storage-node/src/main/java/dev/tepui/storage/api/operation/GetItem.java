@@ -10,6 +10,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;
 import dev.tepui.storage.wire.shape.Structure;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -35,21 +36,27 @@ final class GetItem implements Operation {
         return tables.withTable(call, table -> {
             options.checkPaths(table);
             ItemKey itemKey = table.keyOf(wanted);
+            return read(call, groups, table, itemKey, options).thenApply(item -> out -> {
+                out.beginObject();
+                if (item != null) {
+                    options.write(out.name("Item"), item);
+                }
+                capacity.write(out, request.string("TableName"), CapacityUnits.ofTable(options.units(item)));
+                out.endObject();
+            });
+        });
+    }
+
+    /** Authorizes and reads one item, and charges the call for it. Completes with null if there is no such item. */
+    static CompletionStage<Bytes> read(Call call, Groups groups, TableAccess table, ItemKey key, ReadOptions options) {
+        return call.execute(() -> List.of(ItemPlan.ofReads(table, List.of(key), options)), () -> {
             table.admission().beginRead(call, null);
             return call.reads(groups)
-                    .read(groups.groupOf(itemKey.hash()), new Read.GetItem(itemKey), options.consistent())
-                    .thenApply(GetItem::item)
-                    .thenApply(item -> {
-                        CapacityUnits units = CapacityUnits.ofTable(options.units(item));
-                        call.hasRead(table, units);
-                        return out -> {
-                            out.beginObject();
-                            if (item != null) {
-                                options.write(out.name("Item"), item);
-                            }
-                            capacity.write(out, request.string("TableName"), units);
-                            out.endObject();
-                        };
+                    .read(groups.groupOf(key.hash()), new Read.GetItem(key), options.consistent())
+                    .thenApply(reply -> {
+                        Bytes item = item(reply);
+                        call.hasRead(table, CapacityUnits.ofTable(options.units(item)));
+                        return item;
                     });
         });
     }

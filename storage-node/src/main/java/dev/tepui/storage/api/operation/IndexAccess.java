@@ -18,6 +18,7 @@ import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.key.KeyRules;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -133,6 +134,11 @@ final class IndexAccess {
     /** What key conditions are about. */
     Keys keys() {
         return keys;
+    }
+
+    /** The key attributes of the index and of its table. */
+    Set<String> keyAttributeNames() {
+        return Collections.unmodifiableSet(keyAttributes);
     }
 
     /** Whether a partition is one item at most. */

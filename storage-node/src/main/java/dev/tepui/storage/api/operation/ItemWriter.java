@@ -55,7 +55,7 @@ record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conflicts) 
             }
             Command.OfItem command = wish.command().apply(table, options.write(table, key));
             WriteAnswer answer = new WriteAnswer(call.request().string("TableName"), table, options, wish.attributes());
-            return write(call, table, command)
+            return write(call, table, command, options.returnValues())
                     .thenApply(reply -> answer.of(counted(call, table, reply, WriteAnswer::written)));
         });
     }
@@ -75,10 +75,11 @@ record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conflicts) 
         if (write.condition() == null) {
             throw refusal;
         }
-        return write(call, table, new Command.CheckItem(write)).thenApply(reply -> {
-            WriteAnswer.written(reply);
-            throw refusal;
-        });
+        return write(call, table, new Command.CheckItem(write), ReturnValues.NONE)
+                .thenApply(reply -> {
+                    WriteAnswer.written(reply);
+                    throw refusal;
+                });
     }
 
     /**
@@ -95,11 +96,18 @@ record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conflicts) 
         return done;
     }
 
+    /** Authorizes a command on one item and submits it. */
+    CompletionStage<Reply> write(Call call, TableAccess table, Command.OfItem command, ReturnValues returnValues) {
+        return call.execute(
+                () -> List.of(ItemPlan.ofWrite(table, command, returnValues)), () -> submit(call, table, command));
+    }
+
     /**
-     * The reply to a command on one item of a table, after a while when a transaction has locked it. Fails with an
-     * {@code ApiError} when capacity is used up.
+     * The reply to an authorized command on one item of a table, after a while when a transaction has locked it. Fails
+     * with an {@code ApiError} when capacity is used up.
      */
-    CompletionStage<Reply> write(Call call, TableAccess table, Command.OfItem command) {
+    CompletionStage<Reply> submit(Call call, TableAccess table, Command.OfItem command) {
+        call.checkAuthorized();
         if (!table.admission().isLimited()) {
             return write(call, command);
         }
@@ -125,12 +133,13 @@ record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conflicts) 
     }
 
     /**
-     * As {@link #write}, for several items, each by itself; together they take one entry of each group's log.
+     * As {@link #submit}, for several items, each by itself; together they take one entry of each group's log.
      *
      * @param tables whose items they are, in the order of the commands
      */
-    CompletionStage<List<Batch.Outcome<Reply>>> writeAll(
+    CompletionStage<List<Batch.Outcome<Reply>>> submitAll(
             Call call, List<TableAccess> tables, List<Command.OfItem> commands) {
+        call.checkAuthorized();
         if (tables.stream().noneMatch(table -> table.admission().isLimited())) {
             return writeAll(call, commands);
         }

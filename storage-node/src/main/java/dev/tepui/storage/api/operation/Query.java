@@ -13,6 +13,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;
 import dev.tepui.storage.wire.shape.Structure;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -47,15 +48,18 @@ final class Query implements Operation {
             IndexAccess index = keys.index(table, request.string("IndexName"));
             wanted.checkConsistency(index);
             wanted.checkPaths(table);
-            KeyCodec.Range range = range(index, keys.on(index), start, forward);
+            KeyCondition condition = keys.on(index);
+            KeyCodec.Range range = range(index, condition, start, forward);
             filter.checkForQuery(index);
             wanted.selection().checkWithin(index);
-            table.admission().beginRead(call, index.capacityOf());
-            // Without a sort key a partition is one item at most: nothing follows, even at the limit.
-            return new PageReader(groups, call)
-                    .read(wanted.from(index, range, forward ? Read.Direction.FORWARD : Read.Direction.BACKWARD))
-                    .thenApply(
-                            page -> PageAnswer.of(call, wanted, index, index.hasSingleItems() ? page.asLast() : page));
+            return call.execute(() -> List.of(ItemPlan.ofPage(index, List.of(condition.partition()), wanted)), () -> {
+                table.admission().beginRead(call, index.capacityOf());
+                // Without a sort key a partition is one item at most: nothing follows, even at the limit.
+                return new PageReader(groups, call)
+                        .read(wanted.from(index, range, forward ? Read.Direction.FORWARD : Read.Direction.BACKWARD))
+                        .thenApply(page ->
+                                PageAnswer.of(call, wanted, index, index.hasSingleItems() ? page.asLast() : page));
+            });
         });
     }
 

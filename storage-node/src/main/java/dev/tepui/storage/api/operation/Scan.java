@@ -11,6 +11,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;
 import dev.tepui.storage.wire.shape.Structure;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -54,10 +55,12 @@ final class Scan implements Operation {
             KeyCodec.Range range = range(index, segment, start);
             wanted.checkPaths(table);
             wanted.selection().checkWithin(index);
-            table.admission().beginRead(call, index.capacityOf());
-            return new PageReader(groups, call)
-                    .read(wanted.from(index, range, Read.Direction.FORWARD))
-                    .thenApply(page -> PageAnswer.of(call, wanted, index, page));
+            return call.execute(() -> List.of(ItemPlan.ofPage(index, List.of(), wanted)), () -> {
+                table.admission().beginRead(call, index.capacityOf());
+                return new PageReader(groups, call)
+                        .read(wanted.from(index, range, Read.Direction.FORWARD))
+                        .thenApply(page -> PageAnswer.of(call, wanted, index, page));
+            });
         });
     }
 

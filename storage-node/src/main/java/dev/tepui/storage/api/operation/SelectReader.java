@@ -50,15 +50,29 @@ record SelectReader(TableLookup tables, Groups groups) {
             PageRequest request = request(select, plan, asked);
             request.checkPaths(table);
             request.selection().checkWithin(index);
+
             if (plan.ranges() != null) {
                 // As with Query and Scan, only a scan may filter on attributes that the index does not project.
                 request.filter().checkWithin(index);
             }
-            table.admission().beginRead(call, index.capacityOf());
-            return found(call, index, plan, request, asked.start())
-                    .thenApply(read -> new SelectPage(
-                            select, PageAnswer.of(call, request, index, read.page(), read.units()), read.range()));
+            return call.execute(() -> List.of(ItemPlan.ofPage(index, partitions(plan), request)), () -> {
+                table.admission().beginRead(call, index.capacityOf());
+
+                return found(call, index, plan, request, asked.start())
+                        .thenApply(read -> new SelectPage(
+                                select, PageAnswer.of(call, request, index, read.page(), read.units()), read.range()));
+            });
         });
+    }
+
+    /** The partitions that the plan reads; empty for a scan. */
+    private static List<List<AttributeValue>> partitions(KeyPlan plan) {
+        return plan.ranges() == null
+                ? List.of()
+                : plan.ranges().stream()
+                        .map(range -> List.of(range.partition()))
+                        .distinct()
+                        .toList();
     }
 
     private static PageRequest request(Statement.Select select, KeyPlan plan, Asked asked) {

@@ -44,16 +44,11 @@ record StatementText(String text, List<AttributeValue> parameters, String proble
     }
 
     /**
-     * Reads it.
+     * Compiles the result of {@link #parse} with the parameters.
      *
      * @throws ApiError when a parameter is not allowed
      * @throws dev.tepui.storage.model.expression.ExpressionException with DynamoDB's text
      */
-    Statement read() {
-        return read(parse());
-    }
-
-    /** The same when what {@link #parse} answers is known. */
     Statement read(ParsedStatement parsed) {
         if (problem != null) {
             throw ApiError.validation(problem);

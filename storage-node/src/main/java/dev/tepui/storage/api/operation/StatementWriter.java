@@ -42,7 +42,7 @@ record StatementWriter(TableLookup tables, ItemWriter writer) {
         return tables.withTables(call, List.of(StatementText.tableOf(statement)), found -> {
             TableAccess table = found.get(0);
             Prepared prepared = prepare(table, statement, asked);
-            return writer.write(call, table, prepared.command())
+            return writer.write(call, table, prepared.command(), prepared.returnValues())
                     .thenApply(reply -> new Outcome(
                             table,
                             prepared.returnValues(),

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 
 /** Reads items of several tables as they were at one moment. */
 record TransactReader(TableLookup tables, Groups groups, Transactions transactions) {
@@ -85,28 +86,39 @@ record TransactReader(TableLookup tables, Groups groups, Transactions transactio
     CompletionStage<Found> read(Call call, List<? extends Wanted> wanted) {
         List<String> names = TransactWriter.names(wanted.stream().map(Wanted::table));
         List<String> resolved = names.stream().map(TableName::resolve).toList();
-        CountedReads reads = call.reads(groups);
         return tables.withTables(call, resolved, found -> {
             List<TableAccess> tablesOf = wanted.stream()
                     .map(one -> found.get(names.indexOf(one.table())))
                     .toList();
             List<ItemKey> keys = keys(wanted, tablesOf);
-            Throttling.checkTransaction(tablesOf.stream()
-                    .map(table -> table.admission().refusal(call, null, Units.READ))
-                    .toList());
-            tablesOf.forEach(table -> table.admission().payRead(null));
-            return transactions
-                    .read(keys, (group, read) -> reads.read(group, read, true))
-                    .thenApply(outcome -> switch (outcome) {
-                        case ReadOutcome.Items(var items) -> {
-                            countReads(call, tablesOf, items);
-                            yield found(wanted, items);
-                        }
-                        case ReadOutcome.Conflicts(var conflicts) -> throw cancelled(call, tablesOf, conflicts);
-                        case ReadOutcome.NoSuchTable() ->
-                            throw new TableLookup.OutdatedException(ApiError.tableNotFound());
-                    });
+            return call.execute(() -> plans(wanted, tablesOf, keys), () -> read(call, wanted, tablesOf, keys));
         });
+    }
+
+    private static List<ItemPlan> plans(List<? extends Wanted> wanted, List<TableAccess> tablesOf, List<ItemKey> keys) {
+        return IntStream.range(0, keys.size())
+                .mapToObj(i -> ItemPlan.ofReads(
+                        tablesOf.get(i), List.of(keys.get(i)), wanted.get(i).options()))
+                .toList();
+    }
+
+    private CompletionStage<Found> read(
+            Call call, List<? extends Wanted> wanted, List<TableAccess> tablesOf, List<ItemKey> keys) {
+        CountedReads reads = call.reads(groups);
+        Throttling.checkTransaction(tablesOf.stream()
+                .map(table -> table.admission().refusal(call, null, Units.READ))
+                .toList());
+        tablesOf.forEach(table -> table.admission().payRead(null));
+        return transactions
+                .read(keys, (group, read) -> reads.read(group, read, true))
+                .thenApply(outcome -> switch (outcome) {
+                    case ReadOutcome.Items(var items) -> {
+                        countReads(call, tablesOf, items);
+                        yield found(wanted, items);
+                    }
+                    case ReadOutcome.Conflicts(var conflicts) -> throw cancelled(call, tablesOf, conflicts);
+                    case ReadOutcome.NoSuchTable() -> throw new TableLookup.OutdatedException(ApiError.tableNotFound());
+                });
     }
 
     private static List<ItemKey> keys(List<? extends Wanted> wanted, List<TableAccess> tablesOf) {

@@ -52,7 +52,11 @@ record TransactWriter(TableLookup tables, Groups groups, Transactions transactio
     }
 
     /** An action with its table. */
-    private record Placed(TransactAction action, TableAccess table, Command.OfItem command) {}
+    private record Placed(TransactAction action, TableAccess table, Command.OfItem command) {
+        ItemPlan plan() {
+            return ItemPlan.ofWrite(table, command, ReturnValues.NONE);
+        }
+    }
 
     /** Completes when all actions have been carried out; refuses with the reasons when they cannot be. */
     CompletionStage<Written> write(Call call, List<? extends TransactAction> actions, Wanted wanted) {
@@ -60,30 +64,34 @@ record TransactWriter(TableLookup tables, Groups groups, Transactions transactio
         List<String> resolved = names.stream().map(TableName::resolve).toList();
         return tables.withTables(call, resolved, found -> {
             List<Placed> placed = placed(actions, names, found);
-            List<TableAccess> tablesOf = placed.stream().map(Placed::table).toList();
-            List<Command.OfItem> commands = placed.stream().map(Placed::command).toList();
-            WriteAdmission admission = new WriteAdmission(call, groups, 2);
-            return admission
-                    .beginAll(tablesOf, commands)
-                    .thenCompose(begun -> transactions.write(commands, wanted.token(), wanted.digest()))
-                    .thenCompose(outcome -> switch (outcome) {
-                        case WriteOutcome.Committed(var writes) -> {
-                            for (int i = 0; i < writes.size(); i++) {
-                                admission.end(tablesOf.get(i), commands.get(i), writes.get(i));
-                            }
-                            Written written = written(placed, writes);
-                            written.tables().forEach(table -> table.countTwice(call));
-                            yield CompletableFuture.completedFuture(written);
-                        }
-                        case WriteOutcome.Repeated() -> repeated(call, placed, wanted.capacity());
-                        case WriteOutcome.Cancelled(var outcomes) -> throw cancelled(call, placed, outcomes);
-                        case WriteOutcome.TokenRefused(var problem) ->
-                            throw switch (problem) {
-                                case MISMATCH -> ApiError.idempotentParameterMismatch();
-                                case IN_PROGRESS -> ApiError.transactionInProgress();
-                            };
-                    });
+            return call.execute(() -> placed.stream().map(Placed::plan).toList(), () -> submit(call, placed, wanted));
         });
+    }
+
+    private CompletionStage<Written> submit(Call call, List<Placed> placed, Wanted wanted) {
+        List<TableAccess> tablesOf = placed.stream().map(Placed::table).toList();
+        List<Command.OfItem> commands = placed.stream().map(Placed::command).toList();
+        WriteAdmission admission = new WriteAdmission(call, groups, 2);
+        return admission
+                .beginAll(tablesOf, commands)
+                .thenCompose(begun -> transactions.write(commands, wanted.token(), wanted.digest()))
+                .thenCompose(outcome -> switch (outcome) {
+                    case WriteOutcome.Committed(var writes) -> {
+                        for (int i = 0; i < writes.size(); i++) {
+                            admission.end(tablesOf.get(i), commands.get(i), writes.get(i));
+                        }
+                        Written written = written(placed, writes);
+                        written.tables().forEach(table -> table.countTwice(call));
+                        yield CompletableFuture.completedFuture(written);
+                    }
+                    case WriteOutcome.Repeated() -> repeated(call, placed, wanted.capacity());
+                    case WriteOutcome.Cancelled(var outcomes) -> throw cancelled(call, placed, outcomes);
+                    case WriteOutcome.TokenRefused(var problem) ->
+                        throw switch (problem) {
+                            case MISMATCH -> ApiError.idempotentParameterMismatch();
+                            case IN_PROGRESS -> ApiError.transactionInProgress();
+                        };
+                });
     }
 
     /** Each name once, in the order in which they come. */

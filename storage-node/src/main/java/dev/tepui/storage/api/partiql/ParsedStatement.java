@@ -22,20 +22,6 @@ public final class ParsedStatement {
     }
 
     /**
-     * What a statement does and to what, whatever its parameters are.
-     *
-     * @param action as IAM names it
-     * @param table as the statement names it; not checked
-     * @param index a secondary index of the table, or null
-     */
-    public record Subject(String action, String table, String index) {}
-
-    /** Null when {@link #with} refuses the statement, whatever its parameters are. */
-    public Subject subject() {
-        return StatementCompiler.subject(tree);
-    }
-
-    /**
      * What it says.
      *
      * @param parameters in place of the question marks, in order

@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.partiql;
 
-import dev.tepui.storage.api.partiql.ParsedStatement.Subject;
 import dev.tepui.storage.api.partiql.Statement.Returning;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.AliasContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ColumnContext;
@@ -56,29 +55,6 @@ final class StatementCompiler {
             throw unsupported(creates ? "CreateTable" : "DropTable");
         }
         return exists(context.condition());
-    }
-
-    /** As {@link ParsedStatement#subject}. */
-    static Subject subject(StatementContext context) {
-        if (context.insert() != null) {
-            return subject("PartiQLInsert", context.insert().target());
-        }
-        if (context.update() != null) {
-            return subject("PartiQLUpdate", context.update().target());
-        }
-        if (context.delete() != null) {
-            return subject("PartiQLDelete", context.delete().target());
-        }
-        SignedContext alone = context.condition() == null ? null : Reading.signed(context.condition());
-        boolean exists =
-                alone != null && alone.primary() != null && alone.primary().exists() != null;
-        SelectContext select = exists ? alone.primary().exists().select() : context.select();
-        return select == null ? null : subject("PartiQLSelect", select.source(0).target());
-    }
-
-    private static Subject subject(String action, TargetContext target) {
-        String index = target.symbol().size() > 1 ? Reading.name(target.symbol(1)) : null;
-        return new Subject(action, Reading.name(target.symbol(0)), index);
     }
 
     /** What stands alone must be EXISTS. */

@@ -1,10 +1,7 @@
 package dev.tepui.storage.model.expression;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** The places of items that an expression mentions. */
@@ -28,28 +25,6 @@ public final class Paths {
             }
         }
         return paths;
-    }
-
-    /**
-     * The attributes that any expression names, whatever else is wrong with it.
-     *
-     * @param names what placeholders stand for; may be null
-     */
-    public static Set<String> attributesIn(String expression, Map<String, String> names) {
-        Set<String> attributes = new LinkedHashSet<>();
-        List<Token> tokens = Lexer.tokens(expression);
-        for (int i = 0; i < tokens.size() - 1; i++) {
-            Token token = tokens.get(i);
-            boolean isInside = i > 0 && tokens.get(i - 1).isSymbol(".");
-            if (token.kind() == Token.Kind.NAME
-                    && !isInside
-                    && !tokens.get(i + 1).isSymbol("(")) {
-                attributes.add(token.text());
-            } else if (token.kind() == Token.Kind.NAME_PLACEHOLDER && !isInside && names != null) {
-                attributes.add(names.getOrDefault(token.text(), token.text()));
-            }
-        }
-        return attributes;
     }
 
     /**

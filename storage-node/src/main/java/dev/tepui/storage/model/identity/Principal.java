@@ -29,7 +29,10 @@ public sealed interface Principal {
         }
     }
 
-    /** The account itself: whoever has a key of the pool that stands for nobody else. May do everything. */
+    /**
+     * The account itself: whoever has a key of the pool that stands for nobody else. May do everything that no policy
+     * explicitly denies.
+     */
     record Root(String accessKeyId) implements Principal {
         @Override
         public String arn() {

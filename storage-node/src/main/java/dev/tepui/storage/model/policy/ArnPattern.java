@@ -42,10 +42,6 @@ final class ArnPattern {
         return new ArnPattern(parts, ofAnyAccount);
     }
 
-    boolean canBeFilled(Question.Keys keys) {
-        return parts == null || parts.stream().allMatch(part -> part.canBeFilled(keys));
-    }
-
     /** Whether the last part can match a text, or that with a slash and more after it; variables can be anything. */
     boolean canBeginWith(String resource) {
         return parts == null
@@ -53,7 +49,7 @@ final class ArnPattern {
                 || parts.get(PARTS - 1).canBeginWith(resource + "/", false);
     }
 
-    /** Whether an ARN is as the pattern says, which must be one that {@link #canBeFilled}. */
+    /** Whether an ARN is as the pattern says. */
     boolean matches(String arn, Question.Keys keys) {
         if (parts == null) {
             return true;

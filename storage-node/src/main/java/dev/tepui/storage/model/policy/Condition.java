@@ -17,9 +17,6 @@ sealed interface Condition {
     /** The key that it asks for. */
     ConditionKey key();
 
-    /** Whether the request has what the condition's own values need. */
-    boolean canBeFilled(Question.Keys keys);
-
     /** Whether the request meets it. */
     boolean holds(Question.Keys keys);
 
@@ -36,16 +33,6 @@ sealed interface Condition {
             implements Condition {
         public Comparison {
             wanted = List.copyOf(wanted);
-        }
-
-        @Override
-        public boolean canBeFilled(Question.Keys keys) {
-            for (Operator.Wanted value : wanted) {
-                if (!value.canBeFilled(keys)) {
-                    return false;
-                }
-            }
-            return true;
         }
 
         @Override
@@ -84,10 +71,6 @@ sealed interface Condition {
 
     /** {@code Null}: whether the request has the key. */
     record Presence(ConditionKey key, boolean isWanted) implements Condition {
-        @Override
-        public boolean canBeFilled(Question.Keys keys) {
-            return true;
-        }
 
         @Override
         public boolean holds(Question.Keys keys) {

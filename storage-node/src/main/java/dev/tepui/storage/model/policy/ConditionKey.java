@@ -66,6 +66,11 @@ public enum ConditionKey {
         return text;
     }
 
+    /** Whether its value comes from the compiled plan of an item operation. */
+    public boolean isOfPlan() {
+        return this != RETURN_CONSUMED_CAPACITY && this != ENCLOSING_OPERATION && text.startsWith("dynamodb:");
+    }
+
     /** Whether a request can have several values of it. */
     boolean isList() {
         return isList;

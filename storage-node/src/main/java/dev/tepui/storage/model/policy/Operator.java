@@ -22,10 +22,6 @@ import java.util.function.IntPredicate;
 record Operator(boolean isNegated, Reader wanted) {
     /** A value of a condition. */
     interface Wanted {
-        /** Whether the request has what the value needs for itself. */
-        default boolean canBeFilled(Question.Keys keys) {
-            return true;
-        }
 
         /** Whether a value of the request is as wanted. One of another kind is not. */
         boolean matches(String present, Question.Keys keys);
@@ -38,10 +34,6 @@ record Operator(boolean isNegated, Reader wanted) {
     }
 
     private record Text(Pattern pattern, boolean ignoreCase) implements Wanted {
-        @Override
-        public boolean canBeFilled(Question.Keys keys) {
-            return pattern.canBeFilled(keys);
-        }
 
         @Override
         public boolean matches(String present, Question.Keys keys) {
@@ -50,10 +42,6 @@ record Operator(boolean isNegated, Reader wanted) {
     }
 
     private record Arn(ArnPattern pattern) implements Wanted {
-        @Override
-        public boolean canBeFilled(Question.Keys keys) {
-            return pattern.canBeFilled(keys);
-        }
 
         @Override
         public boolean matches(String present, Question.Keys keys) {

@@ -40,9 +40,8 @@ final class Pattern {
     }
 
     /** Whether the request has a value for each variable. */
-    boolean canBeFilled(Question.Keys keys) {
-        return constant != null
-                || pieces.stream().allMatch(piece -> piece.variable() == null || piece.valueOf(keys) != null);
+    private boolean canBeFilled(Question.Keys keys) {
+        return pieces.stream().allMatch(piece -> piece.variable() == null || piece.valueOf(keys) != null);
     }
 
     /** Whether the text is {@code *} alone. */
@@ -50,9 +49,14 @@ final class Pattern {
         return constant != null && constant.length == 1 && constant[0] == ANY;
     }
 
-    /** Whether a value is as the pattern says, which must be one that {@link #canBeFilled}. */
+    /**
+     * Whether a value matches. As in IAM, a pattern with a variable that has no value matches nothing, so negated
+     * operators and NotResource do apply.
+     */
     boolean matches(String value, boolean ignoreCase, Question.Keys keys) {
-        return matches(constant == null ? joined(pieces, keys) : constant, value, ignoreCase);
+        return constant != null
+                ? matches(constant, value, ignoreCase)
+                : canBeFilled(keys) && matches(joined(pieces, keys), value, ignoreCase);
     }
 
     private static int[] joined(List<Piece> pieces, Question.Keys keys) {

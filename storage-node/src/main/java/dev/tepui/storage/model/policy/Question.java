@@ -15,5 +15,13 @@ public record Question(Principal principal, String action, String resource, Keys
     public interface Keys {
         /** The values of a key; null when the request has none. */
         List<String> values(ConditionKey key);
+
+        /**
+         * Whether the values of a key are not known yet. The verdict is then the most favourable one that they can lead
+         * to, and the policy must be evaluated again once they are known.
+         */
+        default boolean isPending(ConditionKey key) {
+            return false;
+        }
     }
 }

@@ -29,10 +29,7 @@ record Statement(
         conditions = List.copyOf(conditions);
     }
 
-    /**
-     * How the statement applies to a request: not at all when one of its variables has no value there, whatever else it
-     * says.
-     */
+    /** How the statement applies to a request. */
     Reach reach(Question question) {
         if (!isAboutAction(question.action())) {
             return Reach.NONE;
@@ -53,11 +50,6 @@ record Statement(
 
     private boolean isAboutResource(Question question) {
         for (ArnPattern pattern : resources) {
-            if (!pattern.canBeFilled(question.keys())) {
-                return false;
-            }
-        }
-        for (ArnPattern pattern : resources) {
             if (pattern.matches(question.resource(), question.keys())) {
                 return !exceptResources;
             }
@@ -67,7 +59,8 @@ record Statement(
 
     private boolean isMet(Question.Keys keys) {
         for (Condition condition : conditions) {
-            if (!condition.canBeFilled(keys) || !condition.holds(keys)) {
+            boolean holds = keys.isPending(condition.key()) ? !denies : condition.holds(keys);
+            if (!holds) {
                 return false;
             }
         }

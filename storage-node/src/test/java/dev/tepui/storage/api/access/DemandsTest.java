@@ -3,10 +3,7 @@ package dev.tepui.storage.api.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.Api;
-import dev.tepui.storage.wire.json.RequestReader;
-import dev.tepui.storage.wire.shape.ApiModel;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +17,6 @@ import org.junit.jupiter.api.Test;
  */
 class DemandsTest {
     private static final Path FILE = Path.of("src/test/resources/golden/access/demands.txt");
-    private static final ApiModel MODEL = Api.loadModel();
 
     private final Demands demands = new Demands("us-east-1");
 
@@ -61,7 +57,7 @@ class DemandsTest {
     }
 
     private List<Demand> of(String operation, String json) {
-        return demands.of(operation, RequestReader.read(MODEL.input(operation), json.getBytes(StandardCharsets.UTF_8)));
+        return demands.of(operation, Requests.call(Requests.account("shop", "web", null), operation, json));
     }
 
     private static String text(Demand demand) {

@@ -57,7 +57,7 @@ public class PermissionsBenchmark {
 
     /** With the request's shape read, as it is when the operation begins. */
     @Benchmark
-    public CompletionStage<Void> permit() {
+    public CompletionStage<?> permit() {
         if (call == null) {
             call = Requests.call(
                     Requests.account("shop", "web", null), operation, operation.equals("GetItem") ? GET : SELECT);

@@ -60,9 +60,9 @@ class PermissionsTest {
     /** The end of the refusal; "permitted" when there is none, "later" while nobody knows. */
     private static String outcome(Permissions permissions, Principal who, String operation, String json) {
         Call call = Requests.call(who, operation, json);
-        CompletionStage<Void> decision = permissions.permit(
+        CompletionStage<?> decision = permissions.permit(
                 call, new Operations.Entry(operation, operation, Requests.MODEL.input(operation), null));
-        CompletableFuture<Void> future = decision.toCompletableFuture();
+        CompletableFuture<?> future = decision.toCompletableFuture();
         if (!future.isDone()) {
             return "later";
         }
@@ -182,27 +182,8 @@ class PermissionsTest {
                                 : "because no identity-based policy allows the dynamodb:" + expected + " action");
     }
 
-    /** Whoever begins a session chooses its policy: it must not tell him which tables there are, and their keys. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-                Allow | orders  | {"BOOL": true} | ValidationException
-                Allow | nothing | {"S": "ada"}   | ResourceNotFoundException
-                Deny  | orders  | {"S": "ada"}   | with an explicit deny in a session policy
-                """)
-    void shouldTellOfATableOnlyWhoMayUseIt(String effect, String table, String key, String expected) {
-        String policy = """
-                {"Statement": {"Effect": "%s", "Action": "dynamodb:GetItem", "Resource": "*",
-                 "Condition": {"ForAnyValue:StringEquals": {"dynamodb:LeadingKeys": "ada"}}}}""".formatted(effect);
-        String request = "{\"TableName\": \"%s\", \"Key\": {\"customer\": %s}}".formatted(table, key);
-        Principal who = Requests.account("shop", "web", policy);
-        assertThat(outcome(permissions(), who, "GetItem", request)).isEqualTo(DENIED_BY_NOBODY);
-
-        roles = Set.of("READ_ITEMS " + table);
-        assertThat(outcome(permissions(), who, "GetItem", request)).isEqualTo(expected);
-    }
-
     @Test
-    void shouldLetTheAccountDoEverything() {
+    void shouldAllowThePoolKeyWithoutRoles() {
         assertThat(outcome(permissions(), new Principal.Root("AKIA1"), "GetItem", GET))
                 .isEqualTo("permitted");
     }

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.policy.Verdict;
 import java.io.IOException;
@@ -23,6 +24,11 @@ class PolicyExamplesTest {
             Pattern.compile("## ([^\n]+)\n(?:(?!\n## ).)*?```json\n(.*?)\n```", Pattern.DOTALL);
     private static final String USER = "Each user his own items";
     private static final Map<String, String> EXAMPLES = examples();
+
+    /** The policy under a heading of the manual. */
+    static String example(String heading) {
+        return EXAMPLES.get(heading);
+    }
 
     private static Map<String, String> examples() {
         try {
@@ -51,14 +57,14 @@ class PolicyExamplesTest {
                     Each namespace its own items | shop.web        | Query shop#1                      | ALLOWED
                     Each namespace its own items | shop.web        | Query shopping#1                  | SILENT
                     Each namespace its own items | bank.web        | GetItem shop#1                    | SILENT
-                    Only some attributes         | reports.monthly | GetItem ada total                 | ALLOWED
-                    Only some attributes         | reports.monthly | Query ada customer, total         | ALLOWED
-                    Only some attributes         | reports.monthly | Scan total                        | ALLOWED
+                    Only some attributes         | reports.monthly | GetItem ada price                 | ALLOWED
+                    Only some attributes         | reports.monthly | Query ada customer, price         | ALLOWED
+                    Only some attributes         | reports.monthly | Scan price                        | ALLOWED
                     Only some attributes         | reports.monthly | GetItem ada                       | SILENT
                     Only some attributes         | reports.monthly | Scan                              | SILENT
-                    Only some attributes         | reports.monthly | GetItem ada total, address.street | SILENT
-                    Only some attributes         | shop.web        | GetItem ada total                 | SILENT
-                    Nothing in the clear         | shop.web        | GetItem ada                       | DENIED
+                    Only some attributes         | reports.monthly | GetItem ada price, address.street | SILENT
+                    Only some attributes         | shop.web        | GetItem ada price                 | SILENT
+                    TLS only                     | shop.web        | GetItem ada                       | DENIED
                     """)
     void shouldDoWhatTheManualSays(String example, String account, String request, Verdict expected) {
         String policy = EXAMPLES.get(example);
@@ -68,18 +74,18 @@ class PolicyExamplesTest {
         Principal caller = Requests.account(name[0], name[1], isOfSession ? policy : null);
         Call call = Requests.call(caller, words[0], json(words));
 
-        RequestPolicies policies =
-                new RequestPolicies(words[0], call, Requests.catalogue(isOfSession ? null : policy), 1);
+        Catalogue catalogue = Requests.catalogue(isOfSession ? null : policy);
+        RequestPolicies policies = new RequestPolicies(words[0], call, catalogue, 1, false);
 
-        assertThat(Requests.demands(words[0], call))
+        assertThat(Requests.demands(words[0], call, catalogue.get("orders")))
+                .isNotEmpty()
                 .allSatisfy(demand -> assertThat(isOfSession ? policies.ofSession(demand) : policies.ofResource(demand))
                         .isEqualTo(expected));
     }
 
     @Test
     void shouldTryEveryExample() {
-        assertThat(EXAMPLES)
-                .containsOnlyKeys(USER, "Each namespace its own items", "Only some attributes", "Nothing in the clear");
+        assertThat(EXAMPLES).containsOnlyKeys(USER, "Each namespace its own items", "Only some attributes", "TLS only");
     }
 
     /** An operation, a partition key, and what is wanted of the items. */

@@ -1,13 +1,11 @@
 package dev.tepui.storage.api.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.policy.ConditionKey;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.wire.error.ApiError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +45,8 @@ class RequestKeysTest {
 
     private static void keys(String operation, String json, StringBuilder out) {
         Call call = Requests.call(Requests.account("shop", "orders", null), operation, json);
-        for (Demand demand : Requests.demands(operation, call)) {
-            RequestKeys keys = new RequestKeys(operation, call, demand, ORDERS, Requests.NOW_MILLIS);
+        for (Demand demand : Requests.demands(operation, call, ORDERS)) {
+            RequestKeys keys = new RequestKeys(operation, call, demand, false, Requests.NOW_MILLIS);
             List<String> values = new ArrayList<>();
             for (ConditionKey key : EnumSet.range(ConditionKey.LEADING_KEYS, ConditionKey.FULL_TABLE_SCAN)) {
                 if (!keys.values(key).isEmpty()) {
@@ -67,7 +65,7 @@ class RequestKeysTest {
     void shouldKnowTheCaller() {
         Call call = Requests.call(Requests.account("shop", "orders", null), "ListTables", "{}");
         RequestKeys keys = new RequestKeys(
-                "ListTables", call, Requests.demands("ListTables", call).get(0), null, Requests.NOW_MILLIS);
+                "ListTables", call, Requests.demands("ListTables", call, null).get(0), false, Requests.NOW_MILLIS);
 
         assertThat(EnumSet.range(ConditionKey.PRINCIPAL_ARN, ConditionKey.CURRENT_TIME).stream()
                         .map(key -> key.text() + "=" + String.join(",", keys.values(key))))
@@ -82,22 +80,15 @@ class RequestKeysTest {
                         "aws:CurrentTime=2025-11-24T16:00:00Z");
     }
 
-    /** Otherwise a request that names its keys in a way that nobody understands would pass as one that names none. */
+    /** An operation without an example could execute without submitting its plan. */
     @Test
-    void shouldRefuseWhatTheOperationWouldRefuse() {
-        Call query = Requests.call(
-                Requests.account("shop", "orders", null),
-                "Query",
-                "{\"TableName\": \"orders\", \"KeyConditionExpression\": \"customer = \"}");
-        Demand demand = Requests.demands("Query", query).get(0);
+    void shouldHaveAnExampleOfEveryOperationWithPlans() throws IOException {
+        List<String> examples = Files.readAllLines(FILE).stream()
+                .map(line -> line.split(" ")[0])
+                .toList();
 
-        assertThatThrownBy(() -> new RequestKeys("Query", query, demand, ORDERS, Requests.NOW_MILLIS)
-                        .values(ConditionKey.LEADING_KEYS))
-                .isInstanceOf(ExpressionException.class)
-                .hasMessageContaining("Syntax error");
-        assertThatThrownBy(() -> new RequestKeys("Query", query, demand, null, Requests.NOW_MILLIS)
-                        .values(ConditionKey.LEADING_KEYS))
-                .as("a table that is not there")
-                .isInstanceOf(ApiError.class);
+        assertThat(Api.operations().stream().filter(new Demands("us-east-1")::hasPlans))
+                .hasSize(14)
+                .isSubsetOf(examples);
     }
 }

@@ -1,10 +1,19 @@
 package dev.tepui.storage.api.access;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.tepui.storage.api.Api;
+import dev.tepui.storage.api.operation.Allowance;
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.InMemoryPool;
+import dev.tepui.storage.api.operation.ItemPlan;
+import dev.tepui.storage.api.operation.Operations;
+import dev.tepui.storage.api.operation.TableUsage;
+import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -13,8 +22,11 @@ import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /** Requests of a ServiceAccount about the table {@code orders}, as policies see them. */
 final class Requests {
@@ -25,18 +37,37 @@ final class Requests {
     private static final String ORDERS = """
             {"TableName": "orders", "BillingMode": "PAY_PER_REQUEST",
              "AttributeDefinitions": [{"AttributeName": "customer", "AttributeType": "S"},
-              {"AttributeName": "placedAt", "AttributeType": "N"}, {"AttributeName": "total", "AttributeType": "N"},
+              {"AttributeName": "placedAt", "AttributeType": "N"}, {"AttributeName": "price", "AttributeType": "N"},
               {"AttributeName": "country", "AttributeType": "S"}, {"AttributeName": "city", "AttributeType": "B"}],
              "KeySchema": [{"AttributeName": "customer", "KeyType": "HASH"},
               {"AttributeName": "placedAt", "KeyType": "RANGE"}],
              "LocalSecondaryIndexes": [{"IndexName": "by-total", "Projection": {"ProjectionType": "ALL"},
               "KeySchema": [{"AttributeName": "customer", "KeyType": "HASH"},
-               {"AttributeName": "total", "KeyType": "RANGE"}]}],
+               {"AttributeName": "price", "KeyType": "RANGE"}]}],
              "GlobalSecondaryIndexes": [{"IndexName": "by-place", "Projection": {"ProjectionType": "ALL"},
               "KeySchema": [{"AttributeName": "country", "KeyType": "HASH"},
-               {"AttributeName": "city", "KeyType": "HASH"}]}]}""";
+               {"AttributeName": "city", "KeyType": "HASH"}]}],
+             "VectorIndexes": [{"IndexName": "near", "VectorAttribute": {"AttributeName": "taste"}, "Dimensions": 1,
+              "DistanceFunction": "EUCLIDEAN", "Projection": {"ProjectionType": "ALL"},
+              "SearchSchema": [{"AttributeName": "country", "SearchSchemaElementType": "HASH"}]}]}""";
+
+    private static final Dispatcher OPERATIONS = operations();
 
     private Requests() {}
+
+    private static Dispatcher operations() {
+        InMemoryPool pool = new InMemoryPool();
+        Dispatcher operations = new Dispatcher(
+                new Operations(MODEL, pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES), Map.of()),
+                TableUsage.NONE);
+        operations
+                .named("CreateTable")
+                .operation()
+                .handle(call(Principal.Stranger.INSTANCE, "CreateTable", ORDERS))
+                .toCompletableFuture()
+                .join();
+        return operations;
+    }
 
     static Principal.ServiceAccount account(String namespace, String name, String sessionPolicy) {
         return new Principal.ServiceAccount(namespace, name, "pod-1", "ASIA1", sessionPolicy);
@@ -45,11 +76,30 @@ final class Requests {
     static Call call(Principal principal, String operation, String json) {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         Structure request = RequestReader.read(MODEL.input(operation), body);
-        return new Call(new Caller(principal, "pool", "10.1.2.3", false), request, body, null, null);
+        return new Call(
+                new Caller(principal, "pool", "10.1.2.3", false), request, body, Allowance.UNLIMITED, TableUsage.NONE);
     }
 
-    static List<Demand> demands(String operation, Call call) {
-        return DEMANDS.of(operation, call.request());
+    /**
+     * The demands of the plans that the real operation compiles, on {@code table}; those of the request if it has none.
+     */
+    static List<Demand> demands(String operation, Call call, Table table) {
+        if (!DEMANDS.hasPlans(operation)) {
+            return DEMANDS.of(operation, call);
+        }
+        List<ItemPlan> plans = new ArrayList<>();
+        call.requirePlanAuthorization(compiled -> {
+            plans.addAll(compiled);
+            return new CompletableFuture<>();
+        });
+        assertThat(OPERATIONS.named(operation).operation().handle(call))
+                .as("%s waits for authorization", operation)
+                .isNotDone();
+        return plans.stream()
+                .map(plan -> new ItemPlan(
+                        plan.kind(), table, plan.index(), plan.partitionKeys(), plan.attributes(), plan.returned()))
+                .map(plan -> DEMANDS.of(operation, plan))
+                .toList();
     }
 
     /** A catalogue with the table, which has that policy; null is none. */

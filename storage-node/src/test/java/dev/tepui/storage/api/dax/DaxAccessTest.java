@@ -14,6 +14,7 @@ import dev.tepui.storage.api.dax.client.ClientSignature;
 import dev.tepui.storage.api.http.GuardedServer;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operations;
+import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.wire.error.ApiError;
@@ -51,7 +52,7 @@ class DaxAccessTest {
         server.close();
     }
 
-    private static byte[] authorisation() {
+    static byte[] authorisation() {
         return request(
                 DaxExchange.AUTHORISE,
                 out -> out.text((String) ClientSignature.ARGUMENTS.get(0))
@@ -152,14 +153,14 @@ class DaxAccessTest {
         private final List<String> asked = new ArrayList<>();
 
         @Override
-        public CompletionStage<Void> permit(Call call, Operations.Entry entry) {
+        public CompletionStage<PlanAuthorizer> permit(Call call, Operations.Entry entry) {
             return CompletableFuture.failedFuture(ApiError.of(ApiError.Type.ACCESS_DENIED, "no"));
         }
 
         @Override
         public CompletionStage<Void> permit(Caller caller, ItemUse use, String tableOrNull) {
             asked.add(use + " " + tableOrNull);
-            return permit(null, null);
+            return CompletableFuture.failedFuture(ApiError.of(ApiError.Type.ACCESS_DENIED, "no"));
         }
     }
 

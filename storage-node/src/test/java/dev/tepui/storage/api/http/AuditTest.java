@@ -134,6 +134,38 @@ class AuditTest {
                         {"Statement":"SELECT * FROM orders WHERE id = *** AND card = ***"}""");
     }
 
+    @Test
+    void shouldNeverLogRejectedValues() {
+        String requests = """
+            PutItem {`TableName`:`orders`,`Item`:{`id`:{`S`:`1`},`card`:{`N`:`SECRET`}}}
+            PutItem {`TableName`:`orders`,`Item`:{`id`:{`S`:`1`},`cards`:{`SS`:[`SECRET`,`SECRET`]}}}
+            PutItem {`TableName`:`orders`,`item`:{`card`:{`S`:`SECRET`}},`Item`:{`id`:{`S`:`1`}}}
+            GetItem {`TableName`:`orders`,`Key`:{`id`:{`S`:`1`},`card`:{`S`:`SECRET`}}}
+            BatchGetItem {`RequestItems`:{`orders`:{`Keys`:[{`card`:{`S`:`SECRET`}}]}}}
+            Scan {`TableName`:`orders`,`FilterExpression`:`card = 'SECRET'`}
+            Scan {`TableName`:`orders`,`ExclusiveStartKey`:{`card`:{`S`:`SECRET`}}}
+            TransactWriteItems {`TransactItems`:[{`Delete`:{`TableName`:`orders`,`Key`:{`card`:{`S`:`SECRET`}}}}]}
+            ExecuteStatement {`Statement`:`SELECT * FROM orders WHERE card = 'SECRET`}
+            ExecuteStatement {`Statement`:`SELECT * FROM orders WHERE card = ?`,`Parameters`:[{`N`:`SECRET`}]}
+            BatchExecuteStatement {`Statements`:[{`Statement`:`SELECT * FROM orders WHERE card = 'it's SECRET'`}]}
+            """;
+        server.signed(GuardedServer.ROOT, "CreateTable", TABLE);
+        server.audit.set(Level.DEBUG);
+        written();
+
+        for (String request : requests.replace('`', '"').lines().toList()) {
+            String[] parts = request.split(" ", 2);
+            server.signed(GuardedServer.ROOT, parts[0], parts[1]);
+
+            assertThat(server.audit.taken())
+                    .as(request)
+                    .singleElement()
+                    .asString()
+                    .contains(parts[0])
+                    .doesNotContain("SECRET");
+        }
+    }
+
     /** Whatever is wrong with a request, it is answered and written down. */
     @Test
     void shouldTellOfRequestsThatLackEverything() {

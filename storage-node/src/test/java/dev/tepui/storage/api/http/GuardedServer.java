@@ -12,6 +12,7 @@ import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.dax.DaxServer;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operations;
+import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
@@ -57,7 +58,7 @@ public final class GuardedServer implements AutoCloseable {
                 new SignedRequests(() -> settings, logins.sessions(), NOW::toEpochMilli),
                 new Authorization() {
                     @Override
-                    public CompletionStage<Void> permit(Call call, Operations.Entry entry) {
+                    public CompletionStage<PlanAuthorizer> permit(Call call, Operations.Entry entry) {
                         return authorization.permit(call, entry);
                     }
 

@@ -229,9 +229,6 @@ class PolicyPropertyTest {
         List<String> present =
                 Optional.ofNullable(question.keys().values(test.key())).orElse(List.of());
         boolean negated = test.operator().contains("Not");
-        if (test.values().contains("${aws:userid}") && question.keys().values(ConditionKey.USER_ID) == null) {
-            return false;
-        }
         Predicate<String> isAsWanted =
                 value -> test.values().stream().anyMatch(wanted -> compare(test.operator(), wanted, value, question));
         return switch (test.quantifier()) {
@@ -242,6 +239,9 @@ class PolicyPropertyTest {
     }
 
     private static boolean compare(String operator, String wanted, String value, Question question) {
+        if (wanted.equals("${aws:userid}") && question.keys().values(ConditionKey.USER_ID) == null) {
+            return false;
+        }
         if (operator.endsWith("Like")) {
             return like(wanted, value, question);
         }

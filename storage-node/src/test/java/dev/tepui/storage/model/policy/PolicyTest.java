@@ -119,7 +119,7 @@ class PolicyTest {
                 "StringLike, ${*}-*, ada, *-7, ALLOWED",
                 "StringLike, ${*}-*, ada, ada-7, SILENT",
                 "StringEquals, ${AWS:UserId}, none, ada, SILENT",
-                "StringNotEquals, ${aws:userid}, none, ada, SILENT",
+                "StringNotEquals, ${aws:userid}, none, ada, ALLOWED",
                 "StringEquals, '${aws:userid, ''nobody''}', none, nobody, ALLOWED",
                 "StringEquals, '${aws:userid, ''nobody''}', ada, nobody, SILENT"
             })
@@ -143,6 +143,26 @@ class PolicyTest {
                         != Verdict.ALLOWED)
                 .as("variables are text to older versions")
                 .isEqualTo(operator.contains("Not"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "Resource": "*", "Condition": {"StringNotEquals": {"dynamodb:Select": "${aws:userid}"}}       | DENIED
+            "Resource": "*", "Condition": {"ArnNotLike": {"dynamodb:Select": "arn:*:*:*:*:${aws:userid}"}} | DENIED
+            "Resource": "*", "Condition": {"StringEquals": {"dynamodb:Select": "${aws:userid}"}}          | SILENT
+            "Resource": "*", "Condition": {"StringLike": {"dynamodb:Select": ["${aws:userid}", "*"]}}     | DENIED
+            "NotResource": "arn:aws:dynamodb:*:*:table/${aws:userid}*"                                    | DENIED
+            "Resource": "arn:aws:dynamodb:*:*:table/${aws:userid}*"                                       | SILENT
+            "Resource": ["arn:aws:dynamodb:*:*:table/${aws:userid}", "*"]                                 | DENIED
+            """)
+    void shouldMatchNothingWithAVariableThatHasNoValue(String elements, Verdict expected) {
+        Policy policy = Policy.ofSession(
+                "{\"Version\": \"2012-10-17\", \"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", " + elements
+                        + "}}");
+        Map<ConditionKey, List<String>> request = Map.of(ConditionKey.SELECT, List.of(TABLE));
+
+        assertThat(policy.verdict(new Question(ORDERS, "dynamodb:GetItem", TABLE, request::get)))
+                .isEqualTo(expected);
     }
 
     @Test

@@ -117,7 +117,7 @@ final class TokenService {
             throw new LoginException(
                     Code.VALIDATION_ERROR,
                     "1 validation error detected: Value '' at 'policy' failed to satisfy constraint: Member must"
-+ " have length greater than or equal to 1");
+                            + " have length greater than or equal to 1");
         }
         if (policy != null && policy.length() > POLICY_MAX_CHARACTERS) {
             throw new LoginException(

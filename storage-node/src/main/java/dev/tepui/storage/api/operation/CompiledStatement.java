@@ -1,0 +1,79 @@
+package dev.tepui.storage.api.operation;
+
+import dev.tepui.storage.api.partiql.ParsedStatement;
+import dev.tepui.storage.api.partiql.Statement;
+import dev.tepui.storage.model.expression.ExpressionException;
+import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.shape.Structure;
+import java.util.List;
+
+/**
+ * A PartiQL statement of a request. It is compiled once, and authorization and execution use the same result.
+ * Immutable.
+ */
+public final class CompiledStatement {
+    private final Structure request;
+    private final StatementText text;
+    private final ParsedStatement parsed;
+    private final Statement statement;
+    private final RuntimeException failure;
+
+    private CompiledStatement(Structure request) {
+        this.request = request;
+        this.text = StatementText.of(request);
+        ParsedStatement syntax = null;
+        Statement compiled = null;
+        RuntimeException rejection = null;
+        try {
+            syntax = text.parse();
+            compiled = text.read(syntax);
+        } catch (ApiError | ExpressionException invalid) {
+            rejection = invalid;
+        }
+        this.parsed = syntax;
+        this.statement = compiled;
+        this.failure = rejection;
+    }
+
+    /** Compiles the statements of a request in their order; other operations have none. */
+    static List<CompiledStatement> allOf(Structure request) {
+        for (String list : List.of("Statements", "TransactStatements")) {
+            if (request.shape().member(list) != null) {
+                return request.structures(list).stream()
+                        .map(CompiledStatement::new)
+                        .toList();
+            }
+        }
+        return request.shape().member("Statement") == null ? List.of() : List.of(new CompiledStatement(request));
+    }
+
+    /** Whether it has compiled. An invalid statement is rejected before any table is looked up. */
+    public boolean isValid() {
+        return failure == null;
+    }
+
+    /** The statement; throws DynamoDB's error if it is invalid. */
+    public Statement statement() {
+        if (failure != null) {
+            throw failure;
+        }
+        return statement;
+    }
+
+    /** The syntax tree; throws DynamoDB's error if the text has a syntax error. */
+    ParsedStatement parsed() {
+        if (parsed == null) {
+            throw failure;
+        }
+        return parsed;
+    }
+
+    /** The part of the request that contains the statement and its options. */
+    Structure request() {
+        return request;
+    }
+
+    StatementText text() {
+        return text;
+    }
+}

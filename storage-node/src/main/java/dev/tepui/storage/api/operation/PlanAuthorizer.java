@@ -1,0 +1,11 @@
+package dev.tepui.storage.api.operation;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** Authorizes the compiled plans of one request. Safe for any thread; never blocks. */
+@FunctionalInterface
+public interface PlanAuthorizer {
+    /** Completes if all plans may be executed, and otherwise fails with the {@code ApiError} to respond with. */
+    CompletionStage<Void> authorize(List<ItemPlan> plans);
+}
