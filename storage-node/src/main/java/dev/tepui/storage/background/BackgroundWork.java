@@ -21,6 +21,7 @@ import dev.tepui.storage.background.maintenance.ChangeTrimming;
 import dev.tepui.storage.background.maintenance.ExpiryIndexing;
 import dev.tepui.storage.background.maintenance.ExpirySweeping;
 import dev.tepui.storage.background.maintenance.GroupMoves;
+import dev.tepui.storage.background.maintenance.SpaceReclamation;
 import dev.tepui.storage.background.maintenance.Splitting;
 import dev.tepui.storage.background.maintenance.TableScaling;
 import dev.tepui.storage.background.maintenance.TimeMarking;
@@ -118,6 +119,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final VersionRise versionRise;
     private final TableScaling tableScaling;
     private final VectorLoading vectorLoading;
+    private final SpaceReclamation spaceReclamation;
     private final Jobs jobs;
     private final ArchiveWork archiveWork;
     private final ThreadPoolExecutor executor = executor();
@@ -143,12 +145,7 @@ public final class BackgroundWork implements AutoCloseable {
                 tables::current,
                 () -> pool.leads(Replica.CATALOGUE),
                 scheduler);
-        trimming = new ChangeTrimming(
-                new ChangeTrimming.Parts(groups, tables::current, pool::leads, scheduler),
-                new ChangeTrimming.Retention(
-                        pool.clock()::millisOrZero,
-                        streamRetentionMillis,
-                        Math.clamp(streamRetentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
+        trimming = trimming(pool, scheduler, streamRetentionMillis);
         regions = new RegionWork(pool, scheduler, executor, parts.regions());
         deliveries = new Deliveries(
                 new Deliveries.Parts(groups, scheduler, executor, parts.observer()),
@@ -190,8 +187,16 @@ public final class BackgroundWork implements AutoCloseable {
                 parts.expired()));
         tableScaling = tableScaling(pool, scheduler);
         vectorLoading = new VectorLoading(pool.vectors(), scheduler);
+        spaceReclamation = new SpaceReclamation(parts.store(), pool.shortages()::disk, scheduler);
         jobs = jobs(parts);
         archiveWork = archiveWork(parts, limits);
+    }
+
+    private static ChangeTrimming trimming(PoolMember pool, Scheduler scheduler, long retentionMillis) {
+        return new ChangeTrimming(
+                new ChangeTrimming.Parts(pool.groups(), pool.tables()::current, pool::leads, scheduler),
+                new ChangeTrimming.Retention(
+                        pool.clock()::millisOrZero, retentionMillis, Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
     }
 
     /** Job records are deleted by age, so jobs wait until the pool's time is known. */
@@ -285,6 +290,7 @@ public final class BackgroundWork implements AutoCloseable {
         versionRise.start();
         tableScaling.start();
         vectorLoading.start();
+        spaceReclamation.start();
         jobs.start();
         archiveWork.start();
     }
@@ -341,6 +347,7 @@ public final class BackgroundWork implements AutoCloseable {
         versionRise.close();
         tableScaling.close();
         vectorLoading.close();
+        spaceReclamation.close();
         jobs.close();
         archiveWork.close();
         executor.shutdownNow();

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.pool.protection.Disk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +44,12 @@ final class DataFiles {
 
     RocksStore openStore() {
         memory.warning().ifPresent(LOG::warn);
+        long reserveBytes = Disk.reserveBytes(
+                configuration.dataDirectory().toFile().getTotalSpace(), configuration.diskReserveBytes());
         return RocksStore.open(
-                directory.store(), new StoreLimits(memory.storeCacheBytes(), memory.writeBufferBytes(), 0), ring);
+                directory.store(),
+                new StoreLimits(memory.storeCacheBytes(), memory.writeBufferBytes(), 0, reserveBytes),
+                ring);
     }
 
     RaftConsensus openConsensus(Placements placements, NodeTls tls) {

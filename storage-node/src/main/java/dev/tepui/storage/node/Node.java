@@ -360,6 +360,7 @@ public final class Node implements AutoCloseable {
     public void start() {
         refreshing.startNow();
         scheduler.register(consensus.purgeMonitor());
+        consensus.purgeEarlyWhile(() -> pool.shortages().disk().low());
         tls.watch(scheduler, consensus::renewConnections);
         selfCheck.watch("scheduler", task -> scheduler.schedule(task, 0));
         selfCheck.start();

@@ -5,11 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int WRITERS = 4;
+    private static final long RESERVE_BYTES = 64 << 20;
 
     private static final String FILLING = "x".repeat(200_000);
 
@@ -138,17 +143,21 @@ class FullDiskProcessTest {
     }
 
     @Test
-    void shouldRefuseDataButDeleteWhileTheDiskIsAlmostFull() throws Exception {
-        disk.resize(192);
-        node.with("TEPUI_DISK_RESERVE_BYTES", String.valueOf(96 << 20));
+    void shouldRejectDataWhileTheDiskIsAlmostFullUntilATableIsDeleted() throws Exception {
+        disk.resize(256);
+        node.with("TEPUI_DISK_RESERVE_BYTES", String.valueOf(RESERVE_BYTES));
         startAndAwaitReady();
         createTable();
-        writeUntil(WRITERS, "k", FILLING, 1, 1_000);
-        System.out.printf(
-                "almost full disk: %d acknowledged: %s; %d MiB free%n",
-                acknowledged.size(), problems, disk.root.toFile().getUsableSpace() >> 20);
+        writeUntil(WRITERS, "k", "", 1, 16);
+        createLargeTable();
 
-        assertThat(acknowledged).isNotEmpty();
+        // The Raft log gives up its space first. The filler takes that, too.
+        await().atMost(PATIENCE).until(() -> {
+            boolean purged = raftLogBytes() < 4 << 20;
+            disk.fillDownTo(RESERVE_BYTES - (4 << 20));
+            return purged && !write("one-more", "x");
+        });
+
         assertThat(problems).containsExactly("500 InternalServerError");
         assertThat(node.api("PutItem", NodeProcessTest.put("orders", "one-more", "x"))
                         .getString("message"))
@@ -160,11 +169,33 @@ class FullDiskProcessTest {
         assertThat(deleteAll(deleted)).isTrue();
         acknowledged.keySet().removeAll(deleted);
 
-        disk.resize(512);
+        assertThat(node.api("DeleteTable", new JsonObject().put("TableName", "large"))
+                        .getInteger("status"))
+                .isEqualTo(200);
+
         await().atMost(PATIENCE).until(() -> write("again", "x"));
-        writeUntil(WRITERS, "after", FILLING, 1, 16);
         assertThat(node.isReady()).isTrue();
         assertHoldsEverythingAcknowledged();
+        assertThat(node.log()).doesNotContain("failed unexpectedly");
+    }
+
+    /** Takes about 40 MiB. */
+    private void createLargeTable() throws Exception {
+        assertThat(node.api("CreateTable", NodeProcessTest.table("large")).getInteger("status"))
+                .isEqualTo(200);
+        Random incompressible = new Random(1);
+        byte[] value = new byte[240_000];
+        for (int i = 0; i < 128; i++) {
+            incompressible.nextBytes(value);
+            JsonObject put =
+                    NodeProcessTest.put("large", "k" + i, Base64.getEncoder().encodeToString(value));
+            assertThat(node.api("PutItem", put).getInteger("status")).isEqualTo(200);
+        }
+    }
+
+    private long raftLogBytes() {
+        File[] files = disk.root.resolve("data/raft/log").toFile().listFiles();
+        return Arrays.stream(files).mapToLong(File::length).sum();
     }
 
     @Test

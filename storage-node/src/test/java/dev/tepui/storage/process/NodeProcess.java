@@ -174,10 +174,19 @@ public final class NodeProcess implements AutoCloseable {
 
     /** An API request; the answer's body with its status under {@code "status"}. */
     JsonObject api(String operation, JsonObject body) throws IOException, InterruptedException {
+        return call("DynamoDB_20120810." + operation, body);
+    }
+
+    /** The same for DynamoDB Streams. */
+    JsonObject streams(String operation, JsonObject body) throws IOException, InterruptedException {
+        return call("DynamoDBStreams_20120810." + operation, body);
+    }
+
+    private JsonObject call(String target, JsonObject body) throws IOException, InterruptedException {
         HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create("http://" + address + ":8000/"))
                 .timeout(Duration.ofSeconds(15))
                 .header("Content-Type", "application/x-amz-json-1.0")
-                .header("X-Amz-Target", "DynamoDB_20120810." + operation)
+                .header("X-Amz-Target", target)
                 .POST(HttpRequest.BodyPublishers.ofString(body.encode()))
                 .build());
         return new JsonObject(response.body()).put("status", response.statusCode());

@@ -26,6 +26,7 @@ final class PoolOfProcesses implements AutoCloseable {
     private final Path root;
     private final List<String> zones;
     private final Map<String, String> environment = new HashMap<>();
+    private final Map<String, Map<String, String>> zoneEnvironments = new HashMap<>();
 
     PoolOfProcesses(Path root, List<String> zones) {
         this.root = root;
@@ -35,6 +36,12 @@ final class PoolOfProcesses implements AutoCloseable {
     /** Sets a variable of all nodes that are started from now on. */
     PoolOfProcesses with(String name, String value) {
         environment.put(name, value);
+        return this;
+    }
+
+    /** Sets variables only for the nodes of one zone. */
+    PoolOfProcesses withInZone(String zone, Map<String, String> variables) {
+        zoneEnvironments.put(zone, variables);
         return this;
     }
 
@@ -59,6 +66,7 @@ final class PoolOfProcesses implements AutoCloseable {
                     .with("TEPUI_FORM", "operator")
                     .with("TEPUI_RAFT_LOG_LEVEL", "INFO");
             environment.forEach(node::with);
+            zoneEnvironments.getOrDefault(zone, Map.of()).forEach(node::with);
             nodes.add(node.start());
         }
     }

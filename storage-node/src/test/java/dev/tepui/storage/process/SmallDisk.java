@@ -51,6 +51,16 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
+    /** Like {@link #fillUpTo}, but never takes more, so that a node can keep running. */
+    void fillDownTo(long spareBytes) throws IOException {
+        try (OutputStream out =
+                Files.newOutputStream(root.resolve("filler"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            while (root.toFile().getUsableSpace() > spareBytes) {
+                out.write(new byte[64 << 10]);
+            }
+        }
+    }
+
     /** Gives back what {@link #fillUpTo} took. */
     void free() throws IOException {
         Files.deleteIfExists(root.resolve("filler"));

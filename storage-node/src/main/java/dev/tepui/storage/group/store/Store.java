@@ -71,6 +71,16 @@ public interface Store extends ReadView, AutoCloseable {
     /** About how much a range takes on disk and in memory, in bytes; cheap, however large it is. */
     long approximateBytes(Range range);
 
+    /**
+     * Performs one step of returning the disk space of deleted entries. Blocks, usually for seconds. One thread at a
+     * time.
+     *
+     * @param urgent whether the disk is almost full, so that even a small gain is worth a large compaction
+     * @param freeBytes the free space on the disk; no step begins that needs more
+     * @return whether it did anything, in which case more may be left to do
+     */
+    boolean reclaimSpace(boolean urgent, long freeBytes);
+
     /** Flushes and releases everything. Further calls throw. Calling it twice is fine. */
     @Override
     void close();

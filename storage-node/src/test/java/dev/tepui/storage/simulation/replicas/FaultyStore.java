@@ -88,6 +88,11 @@ final class FaultyStore implements Store {
     }
 
     @Override
+    public boolean reclaimSpace(boolean urgent, long freeBytes) {
+        return store.reclaimSpace(urgent, freeBytes);
+    }
+
+    @Override
     public long diskBytes() {
         return store.diskBytes();
     }

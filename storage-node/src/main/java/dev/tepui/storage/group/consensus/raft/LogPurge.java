@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.rocksdb.ColumnFamilyHandle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,12 +17,17 @@ import org.slf4j.LoggerFactory;
 final class LogPurge implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogPurge.class);
 
+    /** A smaller log is not worth purging early. */
+    private static final long EARLY_PURGE_MIN_BYTES = 4L << 20;
+
     private final RaftSettings settings;
     private final LogStore store;
     private final TaskMonitor monitor;
     private final Collection<RaftReplica> replicas;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-purge").factory());
+
+    private volatile BooleanSupplier diskIsLow = () -> false;
 
     LogPurge(RaftSettings settings, LogStore store, Collection<RaftReplica> replicas) {
         this.settings = settings;
@@ -35,12 +42,29 @@ final class LogPurge implements AutoCloseable {
         return monitor;
     }
 
+    void purgeEarlyWhile(BooleanSupplier condition) {
+        diskIsLow = condition;
+    }
+
     private void run() {
         // The purges of last time.
         store.dropPurged();
         if (replicas.stream().anyMatch(replica -> isDue(replica, 1))) {
             replicas.stream().filter(replica -> isDue(replica, 2)).forEach(LogPurge::purge);
+        } else if (diskIsLow.getAsBoolean() && logBytes() >= EARLY_PURGE_MIN_BYTES) {
+            // A purge keeps the entries since the previous one, so the second run frees them. A leader keeps its log
+            // for an unavailable follower, because a Raft snapshot would take more space.
+            replicas.stream()
+                    .filter(replica -> !replica.isLeader() || replica.isWhole())
+                    .forEach(LogPurge::purge);
         }
+    }
+
+    private long logBytes() {
+        ColumnFamilyHandle entries = store.family(LogStore.Part.ENTRIES);
+        return store.call(db -> db.getLongProperty(entries, "rocksdb.total-blob-file-size")
+                + db.getLongProperty(entries, "rocksdb.total-sst-files-size")
+                + db.getLongProperty(entries, "rocksdb.cur-size-all-mem-tables"));
     }
 
     /** Whether the log has grown by that part of what makes a purge. */

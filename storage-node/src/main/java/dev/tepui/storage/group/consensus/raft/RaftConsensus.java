@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -329,6 +330,11 @@ public final class RaftConsensus implements Consensus {
     @Override
     public List<Replica> replicas() {
         return List.copyOf(replicas.values());
+    }
+
+    /** Purges the Raft log without waiting for its usual thresholds while the disk is almost full. */
+    public void purgeEarlyWhile(BooleanSupplier diskIsLow) {
+        purge.purgeEarlyWhile(diskIsLow);
     }
 
     /** The health of the task that purges the Raft log. */

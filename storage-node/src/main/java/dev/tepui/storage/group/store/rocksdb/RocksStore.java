@@ -50,6 +50,8 @@ public final class RocksStore implements Store {
     private final Handles handles = new Handles();
     private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
     private final SharedFlush sharedFlush = new SharedFlush(this::flushNow);
+    private final GarbageTracker garbage = new GarbageTracker();
+    private final SpaceReclaimer reclaimer;
     private final Cache cache;
     private final RocksDB database;
     private final RocksView now;
@@ -58,6 +60,7 @@ public final class RocksStore implements Store {
     private final ReadOptions memoryReads;
     private final FlushOptions flushOptions;
     private final CompactRangeOptions encryptingCompaction;
+    private final CompactRangeOptions reclaimingCompaction;
 
     private RocksStore(DataDirectory directory, StoreLimits limits, StoredValues values) throws RocksDBException {
         this.directory = directory;
@@ -67,11 +70,17 @@ public final class RocksStore implements Store {
         this.memoryReads = handles.own(new ReadOptions()).setReadTier(ReadTier.BLOCK_CACHE_TIER);
         this.flushOptions =
                 handles.own(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
-        this.encryptingCompaction = handles.own(new CompactRangeOptions());
+        // A compaction can be canceled only if the flag was set before it began.
+        this.encryptingCompaction = handles.own(new CompactRangeOptions()).setCanceled(false);
+        // Tombstones that reached the last level while a snapshot was open lie there beside what they cover.
+        this.reclaimingCompaction = handles.own(new CompactRangeOptions())
+                .setCanceled(false)
+                .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
         this.database = openDatabase(limits);
         this.now = new RocksView(
                 new RocksView.Source(database, families, values), open, handles.own(new ReadOptions()), null);
         this.transfer = new FileTransfer(database, families, directory, values);
+        this.reclaimer = new SpaceReclaimer(this, garbage, limits.fileBytes());
     }
 
     /** Opens or creates a store of plain files, see {@link #open(Path, StoreLimits, KeyRing)}. */
@@ -185,6 +194,7 @@ public final class RocksStore implements Store {
                 }
             }
             database.write(unlogged, changes);
+            garbage.record(batch);
         } catch (RocksDBException e) {
             throw new StoreException("writing to " + directory.root() + " failed: " + e.getMessage(), e, isFull(e));
         } finally {
@@ -300,6 +310,32 @@ public final class RocksStore implements Store {
         }
     }
 
+    @Override
+    public boolean reclaimSpace(boolean urgent, long freeBytes) {
+        return reclaimer.step(urgent, freeBytes);
+    }
+
+    SstFiles files(Family family) {
+        gate.enter();
+        try {
+            return SstFiles.of(family, database.getColumnFamilyMetaData(families.get(family)));
+        } finally {
+            gate.leave();
+        }
+    }
+
+    /** Compacts a range through all levels. Closing the store cancels it. */
+    void compact(Range range) {
+        gate.enter();
+        try {
+            database.compactRange(families.get(range.family()), range.from(), range.to(), reclaimingCompaction);
+        } catch (RocksDBException e) {
+            throw new StoreException("compacting in " + directory.root() + " failed: " + e.getMessage(), e, isFull(e));
+        } finally {
+            gate.leave();
+        }
+    }
+
     /** The sequence number of the latest write. */
     long latestSequence() {
         gate.enter();
@@ -332,6 +368,7 @@ public final class RocksStore implements Store {
     public void close() {
         if (gate.tryEnter()) {
             encryptingCompaction.setCanceled(true);
+            reclaimingCompaction.setCanceled(true);
             gate.leave();
         }
         if (!gate.shut()) {

@@ -41,7 +41,19 @@ final class Tuning {
     /** Of a family's memory; enough for 16 bits per key where an entry takes 100 bytes. */
     private static final double MEMORY_BLOOM_SHARE = 0.02;
 
+    /** RocksDB's default. */
+    private static final int BASE_LEVEL_FILES = 4;
+
+    /** RocksDB's default. */
+    private static final int COMPACTION_MAX_FILES = 25;
+
     private Tuning() {}
+
+    /** A compaction needs as much free space as it writes, so it may take half of the volume's reserve. */
+    private static long compactionMaxBytes(StoreLimits limits) {
+        long usual = COMPACTION_MAX_FILES * limits.fileBytes();
+        return limits.reserveBytes() == 0 ? usual : Math.clamp(limits.reserveBytes() / 2, limits.fileBytes(), usual);
+    }
 
     static Cache cache(StoreLimits limits, Handles handles) {
         return handles.own(new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS_DEFAULT, false, HIGH_PRIORITY_SHARE));
@@ -91,7 +103,11 @@ final class Tuning {
         return handles.own(new ColumnFamilyOptions())
                 .setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setWriteBufferSize(Math.max(limits.writeBufferBytes() / 2, ARENA_BLOCK_BYTES))
+                .setWriteBufferSize(
+                        Math.clamp(limits.writeBufferBytes() / 2, ARENA_BLOCK_BYTES, 2 * limits.fileBytes()))
+                .setTargetFileSizeBase(limits.fileBytes())
+                .setMaxBytesForLevelBase(BASE_LEVEL_FILES * limits.fileBytes())
+                .setMaxCompactionBytes(compactionMaxBytes(limits))
                 // Most families stay tiny: an arena block of the default 1 MiB each would be mostly air.
                 .setArenaBlockSize(ARENA_BLOCK_BYTES);
     }

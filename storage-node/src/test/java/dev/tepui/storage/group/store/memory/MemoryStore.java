@@ -185,6 +185,11 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public boolean reclaimSpace(boolean urgent, long freeBytes) {
+        return false;
+    }
+
+    @Override
     public long diskBytes() {
         return 0;
     }
