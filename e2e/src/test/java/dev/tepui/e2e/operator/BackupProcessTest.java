@@ -144,6 +144,21 @@ class BackupProcessTest {
     }
 
     @Test
+    void shouldReportATableThatBlocksTheVerificationAndLeaveItAlone() throws Exception {
+        String schedule = SCHEDULES + "blocked";
+        api.apply(TABLES + "blocked-proof", OperatorUnderTest.ORDERS.replace("orders", "blocked-proof"));
+        api.apply(schedule, schedule("blocked", "0 0 1 1 *") + "  verify: true\n");
+        String labelled = "metadata:\n  labels: {tepui.dev/schedule: blocked}";
+        api.apply(BACKUPS + "blocked-1", backup("blocked-1").replace("metadata:", labelled));
+
+        operator.awaitReason(schedule, "BackupsVerified", "NameInUse");
+
+        assertThat(operator.condition(schedule, "BackupsVerified").path("message").asText()).contains("blocked-proof");
+        operator.awaitReady(TABLES + "blocked-proof");
+        assertThat(api.get(TABLES + "blocked-proof").at("/spec").has("restoreFrom")).isFalse();
+    }
+
+    @Test
     void shouldSayWhenAScheduleIsDueNext() throws Exception {
         api.apply(SCHEDULES + "orders-yearly", schedule("orders-yearly", "0 0 1 1 *"));
 

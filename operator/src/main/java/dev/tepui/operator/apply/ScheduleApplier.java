@@ -17,8 +17,12 @@ public final class ScheduleApplier {
 
     private ScheduleApplier() {}
 
-    /** What is there already was made by an attempt of which nobody has heard the end. */
-    public static void perform(SchedulePlan plan, ObservedSchedule observed, KubernetesClient client) {
+    /**
+     * Performs the plan. A Backup that exists already was created by an earlier attempt.
+     *
+     * @return the plan as performed: its verification may turn out to be blocked
+     */
+    public static SchedulePlan perform(SchedulePlan plan, ObservedSchedule observed, KubernetesClient client) {
         plan.begin().ifPresent(backup -> {
             LOG.infof(
                     "schedule %s makes backup %s",
@@ -29,18 +33,26 @@ public final class ScheduleApplier {
         switch (plan.proof()) {
             case ProofPlan.None none -> {}
             case ProofPlan.Wait wait -> {}
+case ProofPlan.Blocked blocked -> {}
             case ProofPlan.Done done -> delete(done.table(), client);
             case ProofPlan.Failed failed -> delete(failed.table(), client);
             case ProofPlan.Drop drop -> delete(drop.table(), client);
-            case ProofPlan.Restore restore ->
-                // Without its table, nobody knows the key.
-                original(observed, client)
-                        .map(table -> ProofTable.of(
-                                observed.schedule(),
-                                restore.backup().getMetadata().getName(),
-                                table))
-                        .ifPresent(table -> Creation.isCreated(table, client));
+case ProofPlan.Restore restore -> {
+                return plan.with(restore(restore, observed, client));
+            }
         }
+        return plan;
+    }
+
+    private static ProofPlan restore(ProofPlan.Restore restore, ObservedSchedule observed, KubernetesClient client) {
+        Optional<Table> original = original(observed, client);
+        if (original.isEmpty()) {
+            return ProofPlan.Blocked.sourceMissing(observed.schedule().getSpec().getTableName());
+        }
+        Table table = ProofTable.of(observed.schedule(), restore.backup().getMetadata().getName(), original.get());
+        // The table may be the schedule's own, which has not reached the cache yet.
+        Table existing = Creation.isCreated(table, client) ? null : client.resource(table).get();
+        return existing == null || ProofTable.isOf(observed.schedule(), existing) ? restore : ProofPlan.Blocked.nameInUse(observed.name());
     }
 
     private static void delete(HasMetadata resource, KubernetesClient client) {

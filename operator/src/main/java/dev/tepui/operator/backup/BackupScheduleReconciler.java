@@ -10,6 +10,7 @@ import dev.tepui.operator.desired.ProofTable;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.observe.BackupObserver;
+import dev.tepui.operator.observe.ClusterTime;
 import dev.tepui.operator.observe.GoingNamespace;
 import dev.tepui.operator.observe.ObservedSchedule;
 import dev.tepui.operator.observe.WorthReconciling;
@@ -97,13 +98,18 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
             statusApplier.write(schedule, ScheduleStatusOf.invalid(observed, invalid.getMessage(), now), context);
             return UpdateControl.noUpdate();
         }
-        ScheduleApplier.perform(plan, observed, context.getClient());
-        BackupScheduleStatus status = ScheduleStatusOf.compute(observed, plan, now);
+        if (plan.changesBackups()) {
+            now = ClusterTime.limit(now, context.getClient());
+            plan = SchedulePlan.of(observed, now);
+        }
+        SchedulePlan performed = ScheduleApplier.perform(plan, observed, context.getClient());
+        BackupScheduleStatus status = ScheduleStatusOf.compute(observed, performed, now);
         if (statusApplier.write(schedule, status, context)) {
             return UpdateControl.<BackupSchedule>noUpdate().rescheduleAfter(AT_ONCE);
         }
-        Duration untilNext = plan.next()
-                .map(next -> Duration.between(clock.instant(), next).plusMillis(1))
+        Instant plannedAt = now;
+Duration untilNext = plan.next()
+.map(next -> Duration.between(plannedAt, next).plusMillis(1))
                 .filter(duration -> duration.compareTo(LONGEST) < 0)
                 .orElse(LONGEST);
         return UpdateControl.<BackupSchedule>noUpdate().rescheduleAfter(untilNext.isPositive() ? untilNext : AT_ONCE);

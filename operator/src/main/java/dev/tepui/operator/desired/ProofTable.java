@@ -25,11 +25,13 @@ public final class ProofTable {
         return schedule + "-proof";
     }
 
-    /** Whether a Table with the label of a schedule is its own, as it was made, and no copy that somebody keeps. */
+    /** Whether a Table is the schedule's own, rather than a user's table or a copy that a user keeps. */
     public static boolean isOf(BackupSchedule schedule, Table table) {
         RestoreSource source = table.getSpec().getRestoreFrom();
         return name(schedule.getMetadata().getName()).equals(table.getMetadata().getName())
-                && source != null
+                && table.getMetadata().getLabels() != null
+&& schedule.getMetadata().getName().equals(table.getMetadata().getLabels().get(Labels.SCHEDULE))
+&& source != null
                 && source.backupRef() != null;
     }
 

@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.desired.ProofTable;
 import dev.tepui.operator.observe.ObservedSchedule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -45,6 +46,21 @@ public sealed interface ProofPlan {
      */
     record Failed(Table table, String backup, String why) implements ProofPlan {}
 
+    /** The verification cannot begin until the user removes the cause that the message names. */
+    record Blocked(ConditionReason reason, String message) implements ProofPlan {
+        /** Another table has the name that the verification needs. */
+        public static Blocked nameInUse(String schedule) {
+            return new Blocked(ConditionReason.NAME_IN_USE, "Backups are not verified: the verification needs the table name "
+                    + ProofTable.name(schedule) + ", which another table uses. Rename the BackupSchedule, or delete that table.");
+        }
+
+        /** No Table resource provides the key schema for the restored table. */
+        public static Blocked sourceMissing(String tableName) {
+            return new Blocked(ConditionReason.RESTORE_SOURCE_NOT_FOUND, "Backups are not verified: no Table resource of the pool has the tableName "
+                    + tableName + ". Create it, or set spec.verify to false.");
+        }
+    }
+
     /** Nobody wants to know any more; delete the table. */
     record Drop(Table table) implements ProofPlan {}
 
@@ -77,6 +93,9 @@ public sealed interface ProofPlan {
                 .map(Condition::getLastTransitionTime)
                 .map(Instant::parse);
         if (ready.isEmpty()) {
+            if (condition(table, ConditionType.STALLED).filter(stalled -> ConditionReason.NAME_IN_USE.value().equals(stalled.getReason())).isPresent()) {
+                return Blocked.nameInUse(observed.name());
+            }
             return condition(table, ConditionType.STALLED)
                     .filter(stalled -> ConditionReason.REJECTED.value().equals(stalled.getReason()))
                     .<ProofPlan>map(stalled -> new Failed(table, name, stalled.getMessage()))

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  *
  * @param begin the backup to make now
  * @param made the time of the schedule for which it is
- * @param next when the next one is due; empty while suspended, or when there is none
+ * @param next when the next one is due; empty while suspended
  * @param delete backups that are not to be kept
  * @param proof what to do to prove the newest backup
  */
@@ -33,11 +33,14 @@ public record SchedulePlan(
         delete = List.copyOf(delete);
     }
 
-    /** @throws IllegalArgumentException when the schedule cannot be understood */
+    /** @throws IllegalArgumentException when the schedule cannot be parsed, or matches no date */
     public static SchedulePlan of(ObservedSchedule observed, Instant now) {
         BackupSchedule schedule = observed.schedule();
         CronTimes times = CronTimes.of(
                 schedule.getSpec().getSchedule(), schedule.getSpec().getTimeZone());
+        if (times.next(now).isEmpty()) {
+            throw new IllegalArgumentException("schedule: \"" + schedule.getSpec().getSchedule() + "\" matches no date, so no backup would ever be made. Correct the day or the month.");
+        }
         ProofPlan proof = ProofPlan.of(observed, now);
         if (Boolean.TRUE.equals(schedule.getSpec().getSuspend())) {
             return new SchedulePlan(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), proof);
@@ -50,6 +53,16 @@ public record SchedulePlan(
                 schedule.getSpec().getTableName(),
                 observed.name()));
         return new SchedulePlan(begin, due, times.next(now), outdated(observed, now), proof);
+    }
+
+    /** The same plan with another step of the verification. */
+public SchedulePlan with(ProofPlan other) {
+return new SchedulePlan(begin, made, next, delete, other);
+}
+
+/** Whether it creates or deletes a backup, which a wrong clock must not cause. */
+    public boolean changesBackups() {
+        return begin.isPresent() || !delete.isEmpty();
     }
 
     /** The newest one from which the table can be restored. */

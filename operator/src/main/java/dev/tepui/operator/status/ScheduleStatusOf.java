@@ -134,6 +134,9 @@ public final class ScheduleStatusOf {
                     ConditionReason.VERIFICATION_FAILED,
                     "The Backup " + failed.backup() + " cannot be restored: " + failed.why()));
         }
+        if (proof instanceof ProofPlan.Blocked blocked) {
+            return Optional.of(Fact.isFalse(ConditionType.BACKUPS_VERIFIED, blocked.reason(), blocked.message()));
+        }
         return before.or(() -> Optional.of(Fact.isUnknown(
                 ConditionType.BACKUPS_VERIFIED, ConditionReason.VERIFYING, "No backup has been proved yet.")));
     }

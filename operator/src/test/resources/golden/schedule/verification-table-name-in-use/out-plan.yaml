@@ -1,0 +1,2 @@
+delete: []
+proof: Blocked
