@@ -333,6 +333,17 @@ spec:
                 maxItems: 32
                 type: "array"
                 x-kubernetes-list-type: "atomic"
+              networkPolicy:
+                description: "Controls the NetworkPolicy that admits only members\
+                  \ to the replication port. A change restarts nothing."
+                properties:
+                  enabled:
+                    default: true
+                    description: "Whether the operator creates the NetworkPolicy.\
+                      \ If false, it deletes the policy, and you must restrict access\
+                      \ to the replication port 8010 yourself. Defaults to true."
+                    type: "boolean"
+                type: "object"
               objectStore:
                 description: "Where backups of the pool's tables are kept; without\
                   \ it there are none. A change restarts the members one by one. Backups\

@@ -33,6 +33,8 @@ spec:
     ports:
     - port: 8010
       protocol: TCP
+    - port: 15008
+      protocol: TCP
   podSelector:
     matchLabels:
       app.kubernetes.io/name: tepui-storage-node

@@ -118,6 +118,10 @@ public final class StoragePoolSpec {
             "TLS for applications, between the members, and with the operator; without it there is" + " none.")
     private PoolTls tls;
 
+    @JsonPropertyDescription(
+            "Controls the NetworkPolicy that admits only members to the replication port. A change restarts nothing.")
+    private PoolNetworkPolicy networkPolicy;
+
     @JsonPropertyDescription("Serves clients of DynamoDB Accelerator (DAX), too, at port 8111, and with TLS at 9111. It"
             + " is off when not set. Switching it on or off restarts the members one by one.")
     private PoolAccelerator accelerator;
@@ -309,6 +313,14 @@ public final class StoragePoolSpec {
 
     public void setTls(PoolTls tls) {
         this.tls = tls;
+    }
+
+    public PoolNetworkPolicy getNetworkPolicy() {
+        return networkPolicy;
+    }
+
+    public void setNetworkPolicy(PoolNetworkPolicy networkPolicy) {
+        this.networkPolicy = networkPolicy;
     }
 
     public PoolAccelerator getAccelerator() {

@@ -153,9 +153,13 @@ class BackupProcessTest {
 
         operator.awaitReason(schedule, "BackupsVerified", "NameInUse");
 
-        assertThat(operator.condition(schedule, "BackupsVerified").path("message").asText()).contains("blocked-proof");
+        assertThat(operator.condition(schedule, "BackupsVerified")
+                        .path("message")
+                        .asText())
+                .contains("blocked-proof");
         operator.awaitReady(TABLES + "blocked-proof");
-        assertThat(api.get(TABLES + "blocked-proof").at("/spec").has("restoreFrom")).isFalse();
+        assertThat(api.get(TABLES + "blocked-proof").at("/spec").has("restoreFrom"))
+                .isFalse();
     }
 
     @Test

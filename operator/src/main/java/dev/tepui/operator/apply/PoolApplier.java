@@ -2,6 +2,7 @@ package dev.tepui.operator.apply;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.crd.v1alpha1.PoolNetworkPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
@@ -10,10 +11,12 @@ import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.GoingNamespace;
 import dev.tepui.operator.observe.LostVolume;
+import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.Correction;
 import dev.tepui.operator.plan.Formation;
 import dev.tepui.operator.plan.PoolPlan;
+import dev.tepui.operator.plan.StalledPod;
 import dev.tepui.operator.plan.Volumes;
 import dev.tepui.operator.plan.WantedCells;
 import dev.tepui.operator.status.AccessOutcome;
@@ -22,9 +25,11 @@ import dev.tepui.operator.status.RegionOutcome;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -97,6 +102,10 @@ public final class PoolApplier {
                     .ifPresent(refused::add);
         }
         plan.delete().forEach(object -> context.getClient().resource(object).delete());
+        if (!PoolNetworkPolicy.isEnabled(observed.pool())) {
+            context.getSecondaryResources(NetworkPolicy.class).forEach(policy -> delete(policy, context.getClient()));
+        }
+        plan.stalledPods().forEach(pod -> replace(pod, PoolNames.of(observed.pool()), context.getClient()));
         observed.access().ifPresent(members -> tell(plan, members));
         Optional<LostVolume> rebuilt = plan.repair().rebuild().filter(lost -> rebuild(lost, context.getClient()));
         Optional<String> expansionRefused = expand(plan.volumes(), context);
@@ -189,6 +198,17 @@ public final class PoolApplier {
             delete(lost.pod(), client);
         }
         return deleted;
+    }
+
+    private static void replace(StalledPod stalled, PoolNames pool, KubernetesClient client) {
+        Pod pod = client.pods()
+                .inNamespace(pool.namespace())
+                .withName(stalled.name())
+                .get();
+        if (pod != null && stalled.revision().equals(MemberPod.of(pod).revision())) {
+            LOG.infof("deleting an outdated pod that its StatefulSet has not replaced pod=%s", stalled.name());
+            delete(pod, client);
+        }
     }
 
     /** They read the pool's configuration, which has been applied, when they start. */

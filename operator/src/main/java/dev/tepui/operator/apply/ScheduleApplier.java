@@ -33,11 +33,11 @@ public final class ScheduleApplier {
         switch (plan.proof()) {
             case ProofPlan.None none -> {}
             case ProofPlan.Wait wait -> {}
-case ProofPlan.Blocked blocked -> {}
+            case ProofPlan.Blocked blocked -> {}
             case ProofPlan.Done done -> delete(done.table(), client);
             case ProofPlan.Failed failed -> delete(failed.table(), client);
             case ProofPlan.Drop drop -> delete(drop.table(), client);
-case ProofPlan.Restore restore -> {
+            case ProofPlan.Restore restore -> {
                 return plan.with(restore(restore, observed, client));
             }
         }
@@ -49,10 +49,15 @@ case ProofPlan.Restore restore -> {
         if (original.isEmpty()) {
             return ProofPlan.Blocked.sourceMissing(observed.schedule().getSpec().getTableName());
         }
-        Table table = ProofTable.of(observed.schedule(), restore.backup().getMetadata().getName(), original.get());
+        Table table = ProofTable.of(
+                observed.schedule(), restore.backup().getMetadata().getName(), original.get());
         // The table may be the schedule's own, which has not reached the cache yet.
-        Table existing = Creation.isCreated(table, client) ? null : client.resource(table).get();
-        return existing == null || ProofTable.isOf(observed.schedule(), existing) ? restore : ProofPlan.Blocked.nameInUse(observed.name());
+        Table existing = Creation.isCreated(table, client)
+                ? null
+                : client.resource(table).get();
+        return existing == null || ProofTable.isOf(observed.schedule(), existing)
+                ? restore
+                : ProofPlan.Blocked.nameInUse(observed.name());
     }
 
     private static void delete(HasMetadata resource, KubernetesClient client) {

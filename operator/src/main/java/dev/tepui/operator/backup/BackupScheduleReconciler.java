@@ -108,8 +108,8 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
             return UpdateControl.<BackupSchedule>noUpdate().rescheduleAfter(AT_ONCE);
         }
         Instant plannedAt = now;
-Duration untilNext = plan.next()
-.map(next -> Duration.between(plannedAt, next).plusMillis(1))
+        Duration untilNext = plan.next()
+                .map(next -> Duration.between(plannedAt, next).plusMillis(1))
                 .filter(duration -> duration.compareTo(LONGEST) < 0)
                 .orElse(LONGEST);
         return UpdateControl.<BackupSchedule>noUpdate().rescheduleAfter(untilNext.isPositive() ? untilNext : AT_ONCE);

@@ -1,5 +1,6 @@
 package dev.tepui.operator.desired;
 
+import dev.tepui.crd.v1alpha1.PoolNetworkPolicy;
 import dev.tepui.crd.v1alpha1.PoolPeer;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.PoolNames;
@@ -76,7 +77,9 @@ public record DesiredPool(
         if (PoolPeer.areWanted(pool)) {
             shared.add(PoolServices.regions(pool));
         }
-        shared.add(MemberTraffic.of(pool, settings.tls()));
+        if (PoolNetworkPolicy.isEnabled(pool)) {
+            shared.add(MemberTraffic.of(pool, settings.tls()));
+        }
         return List.copyOf(shared);
     }
 

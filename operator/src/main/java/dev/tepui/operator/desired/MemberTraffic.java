@@ -23,6 +23,12 @@ import java.util.List;
  * certificate. Further policies of the namespace can only allow more.
  */
 final class MemberTraffic {
+    /**
+     * Istio's ambient mode tunnels all traffic between pods through this port. It is open only to members, because the
+     * tunnel also leads to the replication port.
+     */
+    private static final int ISTIO_HBONE = 15008;
+
     private MemberTraffic() {}
 
     static NetworkPolicy of(StoragePool pool, Tls tls) {
@@ -58,7 +64,7 @@ final class MemberTraffic {
 
     private static NetworkPolicyIngressRule fromMembers(PoolNames names) {
         return new NetworkPolicyIngressRuleBuilder()
-                .withPorts(port(Ports.RAFT))
+                .withPorts(port(Ports.RAFT), port(ISTIO_HBONE))
                 .withFrom(new NetworkPolicyPeerBuilder()
                         .withNewPodSelector()
                         .withMatchLabels(Labels.selectorOfPool(names))

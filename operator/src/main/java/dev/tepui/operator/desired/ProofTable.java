@@ -30,8 +30,10 @@ public final class ProofTable {
         RestoreSource source = table.getSpec().getRestoreFrom();
         return name(schedule.getMetadata().getName()).equals(table.getMetadata().getName())
                 && table.getMetadata().getLabels() != null
-&& schedule.getMetadata().getName().equals(table.getMetadata().getLabels().get(Labels.SCHEDULE))
-&& source != null
+                && schedule.getMetadata()
+                        .getName()
+                        .equals(table.getMetadata().getLabels().get(Labels.SCHEDULE))
+                && source != null
                 && source.backupRef() != null;
     }
 

@@ -18,7 +18,9 @@ public final class ClusterTime {
 
     private ClusterTime() {}
 
-    /** Returns {@code now}, or the API server's time if that is clearly earlier. Throws if the server is unreachable. */
+    /**
+     * Returns {@code now}, or the API server's time if that is clearly earlier. Throws if the server is unreachable.
+     */
     public static Instant limit(Instant now, KubernetesClient client) {
         HttpClient http = client.getHttpClient();
         HttpRequest request = http.newHttpRequestBuilder()
@@ -31,7 +33,8 @@ public final class ClusterTime {
                 .findFirst()
                 .orElse(now);
         if (limited.isBefore(now)) {
-            LOG.warnf("the operator's clock is ahead of the API server's; check NTP operator=%s server=%s", now, limited);
+            LOG.warnf(
+                    "the operator's clock is ahead of the API server's; check NTP operator=%s server=%s", now, limited);
         }
         return limited;
     }

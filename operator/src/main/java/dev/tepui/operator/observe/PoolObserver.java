@@ -93,7 +93,7 @@ public final class PoolObserver {
         Map<Member, Pod> pods = new LinkedHashMap<>();
         for (Member member : Member.of(pool)) {
             StatefulSet zone = statefulSets.get(names.statefulSet(member.zone()));
-            if (!ObservedPool.isReady(members.get(member.host())) || mayHaveLeftATemplate(zone)) {
+            if (!ObservedPool.isReady(members.get(member.host())) || mayHaveLeftATemplate(zone) || mayBeStalled(zone)) {
                 Pod pod = client.pods()
                         .inNamespace(names.namespace())
                         .withName(names.pod(member.zone(), member.cell()))
@@ -112,6 +112,14 @@ public final class PoolObserver {
         return status != null
                 && Objects.equals(status.getCurrentRevision(), status.getUpdateRevision())
                 && !Objects.equals(status.getReplicas(), status.getUpdatedReplicas());
+    }
+
+    /** Whether a zone has both outdated and unready pods. */
+    private static boolean mayBeStalled(StatefulSet zone) {
+        StatefulSetStatus status = zone == null ? null : zone.getStatus();
+        return status != null
+                && !Objects.equals(status.getReplicas(), status.getUpdatedReplicas())
+                && !Objects.equals(status.getReplicas(), status.getReadyReplicas());
     }
 
     private static Map<String, Pod> silent(Map<Member, Pod> pods, Map<String, Answer<NodeStatus>> members) {

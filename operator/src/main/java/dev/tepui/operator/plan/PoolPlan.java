@@ -30,6 +30,7 @@ import java.util.function.Function;
  * @param newAdminSecret the Secret to create, with a token to be made; empty when there is one
  * @param apply objects to apply, in this order; applying one that is as desired writes nothing
  * @param delete objects to delete
+ * @param stalledPods outdated pods to delete, because their StatefulSet does not
  * @param tls the pool's certificates
  * @param problems why the pods could not run as the spec wants them; nothing is changed about them then
  * @param heldBack StatefulSets with pods that wait for their turn to restart
@@ -46,6 +47,7 @@ public record PoolPlan(
         Optional<Secret> newAdminSecret,
         List<HasMetadata> apply,
         List<HasMetadata> delete,
+        List<StalledPod> stalledPods,
         Tls tls,
         List<String> problems,
         List<String> heldBack,
@@ -81,6 +83,7 @@ public record PoolPlan(
                 secret,
                 List.copyOf(apply),
                 superfluousBudget ? List.of(disruptionBudget(observed)) : List.of(),
+                StalledPod.find(rollout.statefulSets(), observed.statefulSets(), observed.pods()),
                 desired.tls(),
                 desired.problems(),
                 rollout.later(),

@@ -50,14 +50,18 @@ public sealed interface ProofPlan {
     record Blocked(ConditionReason reason, String message) implements ProofPlan {
         /** Another table has the name that the verification needs. */
         public static Blocked nameInUse(String schedule) {
-            return new Blocked(ConditionReason.NAME_IN_USE, "Backups are not verified: the verification needs the table name "
-                    + ProofTable.name(schedule) + ", which another table uses. Rename the BackupSchedule, or delete that table.");
+            return new Blocked(
+                    ConditionReason.NAME_IN_USE,
+                    "Backups are not verified: the verification needs the table name " + ProofTable.name(schedule)
+                            + ", which another table uses. Rename the BackupSchedule, or delete that table.");
         }
 
         /** No Table resource provides the key schema for the restored table. */
         public static Blocked sourceMissing(String tableName) {
-            return new Blocked(ConditionReason.RESTORE_SOURCE_NOT_FOUND, "Backups are not verified: no Table resource of the pool has the tableName "
-                    + tableName + ". Create it, or set spec.verify to false.");
+            return new Blocked(
+                    ConditionReason.RESTORE_SOURCE_NOT_FOUND,
+                    "Backups are not verified: no Table resource of the pool has the tableName " + tableName
+                            + ". Create it, or set spec.verify to false.");
         }
     }
 
@@ -93,7 +97,9 @@ public sealed interface ProofPlan {
                 .map(Condition::getLastTransitionTime)
                 .map(Instant::parse);
         if (ready.isEmpty()) {
-            if (condition(table, ConditionType.STALLED).filter(stalled -> ConditionReason.NAME_IN_USE.value().equals(stalled.getReason())).isPresent()) {
+            if (condition(table, ConditionType.STALLED)
+                    .filter(stalled -> ConditionReason.NAME_IN_USE.value().equals(stalled.getReason()))
+                    .isPresent()) {
                 return Blocked.nameInUse(observed.name());
             }
             return condition(table, ConditionType.STALLED)

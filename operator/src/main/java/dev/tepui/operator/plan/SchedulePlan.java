@@ -39,7 +39,9 @@ public record SchedulePlan(
         CronTimes times = CronTimes.of(
                 schedule.getSpec().getSchedule(), schedule.getSpec().getTimeZone());
         if (times.next(now).isEmpty()) {
-            throw new IllegalArgumentException("schedule: \"" + schedule.getSpec().getSchedule() + "\" matches no date, so no backup would ever be made. Correct the day or the month.");
+            throw new IllegalArgumentException(
+                    "schedule: \"" + schedule.getSpec().getSchedule()
+                            + "\" matches no date, so no backup would ever be made. Correct the day or the month.");
         }
         ProofPlan proof = ProofPlan.of(observed, now);
         if (Boolean.TRUE.equals(schedule.getSpec().getSuspend())) {
@@ -56,11 +58,11 @@ public record SchedulePlan(
     }
 
     /** The same plan with another step of the verification. */
-public SchedulePlan with(ProofPlan other) {
-return new SchedulePlan(begin, made, next, delete, other);
-}
+    public SchedulePlan with(ProofPlan other) {
+        return new SchedulePlan(begin, made, next, delete, other);
+    }
 
-/** Whether it creates or deletes a backup, which a wrong clock must not cause. */
+    /** Whether it creates or deletes a backup, which a wrong clock must not cause. */
     public boolean changesBackups() {
         return begin.isPresent() || !delete.isEmpty();
     }

@@ -108,7 +108,7 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
                 .build();
     }
 
-    private boolean takesAnotherTemplate() {
+    boolean takesAnotherTemplate() {
         return found.isPresent() && !Objects.equals(fingerprint(wanted), fingerprint(found.get()));
     }
 
@@ -145,7 +145,7 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
         return found.map(set -> set.getSpec().getReplicas()).orElse(0);
     }
 
-    private int partition() {
+    int partition() {
         return found.map(set -> set.getSpec().getUpdateStrategy())
                 .map(strategy -> strategy.getRollingUpdate())
                 .map(update -> update.getPartition())

@@ -27,7 +27,8 @@ class ClusterTimeTest {
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                 .build();
-        try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
+        try (KubernetesClient client =
+                new KubernetesClientBuilder().withConfig(config).build()) {
             Instant right = Instant.now();
             Instant behind = right.minus(Duration.ofHours(25));
 

@@ -1,5 +1,6 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.operator.observe.MemberPod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,8 @@ final class PretendedMembers {
     /** Pods that have been ready since they started: they stay so for Kubernetes while they answer. */
     private final Set<String> caughtUp = new HashSet<>();
 
+    private boolean maxUnavailableGate;
+
     private record Pod(PretendedZone zone, int cell) {
         String name() {
             return zone.pod(cell);
@@ -41,6 +44,11 @@ final class PretendedMembers {
         this.zones = ZONES.stream()
                 .limit(zones)
                 .collect(Collectors.toMap(name -> name, name -> new PretendedZone(name, cells, template)));
+    }
+
+    /** Makes the StatefulSets behave as in Kubernetes 1.35.0. */
+    void enableMaxUnavailableGate() {
+        maxUnavailableGate = true;
     }
 
     /** Each member does not run with this template, with this chance. */
@@ -100,13 +108,25 @@ final class PretendedMembers {
                 names(pod -> pod.zone().isStray(pod.cell())),
                 true,
                 true);
-        for (StatefulSet applied : Rollout.of(wanted, existing, true, members).statefulSets()) {
+        List<StatefulSet> rollout = Rollout.of(wanted, existing, true, members).statefulSets();
+        Map<String, MemberPod> observed =
+                pods().collect(Collectors.toMap(Pod::name, pod -> pod.zone().observedPod(pod.cell(), ready)));
+        List<String> stalled = StalledPod.find(rollout, existing, observed).stream()
+                .map(StalledPod::name)
+                .toList();
+        for (StatefulSet applied : rollout) {
             PretendedZone zone = zones.get(applied.getMetadata().getName());
             zone.apply(applied);
             if (random.nextBoolean()) {
-                zone.step(ready);
+                if (maxUnavailableGate) {
+                    zone.stepWithMaxUnavailable(ready);
+                } else {
+                    zone.step(ready);
+                }
             }
         }
+        pods().filter(pod -> stalled.contains(pod.name()))
+                .forEach(pod -> pod.zone().delete(pod.cell()));
     }
 
     @Override

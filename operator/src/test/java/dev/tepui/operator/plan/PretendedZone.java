@@ -1,12 +1,14 @@
 package dev.tepui.operator.plan;
 
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.observe.MemberPod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -96,6 +98,26 @@ final class PretendedZone {
                 .withUpdateRevision(wanted)
                 .endStatus()
                 .build();
+    }
+
+    MemberPod observedPod(int cell, Set<String> ready) {
+        return new MemberPod(
+                template(cell), ready.contains(pod(cell)), isStarting(cell), false, false, Optional.empty());
+    }
+
+    /** The controller recreates a deleted pod with the template that the partition gives it. */
+    void delete(int cell) {
+        templates.set(cell, cell >= partition ? wanted : current);
+        starting.set(cell, true);
+    }
+
+    /** One step of the controller of Kubernetes 1.35.0, which replaces no pod while any is unready. */
+    void stepWithMaxUnavailable(Set<String> ready) {
+        if (count(cell -> ready.contains(pod(cell))) == templates.size()) {
+            step(ready);
+        } else {
+            Collections.fill(starting, false);
+        }
     }
 
     /** One step of the controller: pods that were let go come back, and the next one may go. */

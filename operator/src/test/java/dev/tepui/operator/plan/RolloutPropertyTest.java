@@ -17,12 +17,18 @@ class RolloutPropertyTest {
     private static final String OLD = "old";
     private static final String NEW = "new";
 
-    /** Pools of three or five zones and up to three cells, of whose members up to half do not run. */
+    /**
+     * Pools of three or five zones and up to three cells, of whose members up to half do not run. Each runs with and
+     * without the feature gate MaxUnavailableStatefulSet.
+     */
     private static void forEachCase(BiConsumer<Random, PretendedMembers> test) {
-        for (int number = 0; number < CASES; number++) {
-            Random random = new Random(number);
+        for (int number = 0; number < 2 * CASES; number++) {
+            Random random = new Random(number / 2);
             PretendedMembers members = new PretendedMembers(3 + 2 * random.nextInt(2), 1 + random.nextInt(3), OLD);
             members.breakSome(random, random.nextDouble() / 2, OLD);
+            if (number % 2 == 1) {
+                members.enableMaxUnavailableGate();
+            }
             try {
                 test.accept(random, members);
             } catch (AssertionError failure) {
@@ -60,6 +66,22 @@ class RolloutPropertyTest {
                 assertThat(members.cellsThatServe()).containsAll(serving);
             }
         });
+    }
+
+    @Test
+    void shouldRollBackATemplateThatBreaksAll() {
+        for (int number = 0; number < CASES; number++) {
+            Random random = new Random(number);
+            PretendedMembers members = new PretendedMembers(3, 1 + number % 3, OLD);
+            members.enableMaxUnavailableGate();
+            members.breakSome(random, 1, NEW);
+
+            for (int step = 0; step < STEPS; step++) {
+                members.step(random, step < STEPS / 2 ? NEW : OLD);
+            }
+
+            assertThat(members.isDone(OLD)).as("case %d: %s", number, members).isTrue();
+        }
     }
 
     /** Whoever else stands still meanwhile, for as long as it likes, and alone or with others. */

@@ -196,7 +196,9 @@ public final class BackgroundWork implements AutoCloseable {
         return new ChangeTrimming(
                 new ChangeTrimming.Parts(pool.groups(), pool.tables()::current, pool::leads, scheduler),
                 new ChangeTrimming.Retention(
-                        pool.clock()::millisOrZero, retentionMillis, Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
+                        pool.clock()::millisOrZero,
+                        retentionMillis,
+                        Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
     }
 
     /** Job records are deleted by age, so jobs wait until the pool's time is known. */
