@@ -24,6 +24,7 @@ import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.NamespaceClaims;
 import dev.tepui.operator.observe.PoolObserver;
+import dev.tepui.operator.observe.PoolTables;
 import dev.tepui.operator.observe.Renaming;
 import dev.tepui.operator.observe.RoleReviews;
 import dev.tepui.operator.observe.TableObserver;
@@ -213,8 +214,8 @@ public class Wiring {
 
     @Produces
     @Singleton
-    TableResources tableResources(KubernetesClient client) {
-        return new TableResources(client);
+    TableResources tableResources(KubernetesClient client, NodeClient nodes, AdminTokens tokens) {
+        return new TableResources(client, new PoolTables(client, nodes, tokens));
     }
 
     @Produces

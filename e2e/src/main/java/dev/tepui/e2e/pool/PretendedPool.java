@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +36,7 @@ public final class PretendedPool implements AutoCloseable {
     private final Map<String, Long> declarations = new ConcurrentSkipListMap<>();
     private final Map<String, String> formed = new ConcurrentSkipListMap<>();
     private final Map<String, ObjectNode> tables = new ConcurrentSkipListMap<>();
+    private final Set<String> superseded = ConcurrentHashMap.newKeySet();
     private final PretendedBackups backups = new PretendedBackups();
     private volatile CountDownLatch hanging = new CountDownLatch(0);
 
@@ -222,6 +225,7 @@ public final class PretendedPool implements AutoCloseable {
                         .equals("resource=" + table(name).path("resource").asText());
                 reply(exchange, owns ? tables.remove(name) : null);
             }
+            case "POST /v1/fences/check" -> checkFence(JSON.readTree(body), exchange);
             case "GET /v1/backups" -> reply(exchange, backups.all());
             case "POST /v1/backups" -> {
                 JsonNode asked = JSON.readTree(body);
@@ -314,6 +318,19 @@ public final class PretendedPool implements AutoCloseable {
             state.set("streamSinks", beforeOrNull.get("streamSinks"));
         }
         return state;
+    }
+
+    /** From now on a retry has superseded the attempt with this fence. */
+    public void supersede(String fence) {
+        superseded.add(fence);
+    }
+
+    private void checkFence(JsonNode request, HttpExchange exchange) throws IOException {
+        if (superseded.contains(request.path("fence").asText())) {
+            reply(exchange, 503, JSON.createObjectNode().put("message", "superseded"));
+        } else {
+            reply(exchange, tables.get(request.get("tableName").asText()));
+        }
     }
 
     private static void reply(HttpExchange exchange, ObjectNode body) throws IOException {

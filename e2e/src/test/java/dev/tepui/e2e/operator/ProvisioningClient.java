@@ -66,6 +66,11 @@ final class ProvisioningClient {
         return send(authorized(PREFIX + "/" + tableName).DELETE());
     }
 
+    /** A request with further headers, as names and values. */
+    Answer send(String method, String path, String body, String... headers) throws IOException, InterruptedException {
+        return send(authorized(path).headers(headers).method(method, BodyPublishers.ofString(body)));
+    }
+
     private HttpRequest.Builder authorized(String path) {
         return request(path).header("Authorization", "Bearer " + token).header("Content-Type", "application/json");
     }

@@ -4,6 +4,7 @@ import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static dev.tepui.e2e.operator.ProvisioningClient.PREFIX;
 import static dev.tepui.e2e.operator.ProvisioningClient.createTable;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class ProvisioningProcessTest {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String EXPIRY = "{\"TimeToLiveSpecification\":{\"Enabled\":true,\"AttributeName\":\"t\"}}";
     private static final String MANIFEST = """
             apiVersion: tepui.dev/v1alpha1
             kind: Table
@@ -255,6 +257,64 @@ class ProvisioningProcessTest {
             assertThat(answer.message()).isEqualTo("Table already exists: " + name);
         }
         assertThat(resources()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldNotExecuteSupersededRequestsOrThoseAboutAnEarlierTable() throws Exception {
+        operator.pool().supersede("old");
+        JsonNode spec = api.get(TABLES + "first").get("spec");
+
+        assertThat(client.send("POST", PREFIX, createTable("late"), "Tepui-Fence", "old")
+                        .status())
+                .isEqualTo(503);
+        for (String method : List.of("PATCH", "DELETE")) {
+            assertThat(client.send(method, PREFIX + "/first", EXPIRY, "Tepui-Fence", "old")
+                            .status())
+                    .isEqualTo(503);
+            assertThat(client.send(method, PREFIX + "/first", EXPIRY, "Tepui-Table-Id", "earlier")
+                            .status())
+                    .isEqualTo(404);
+        }
+
+        assertThat(resources()).doesNotContain("late");
+        assertThat(api.get(TABLES + "first").get("spec")).isEqualTo(spec);
+        assertThat(api.get(TABLES + "first").at("/metadata").has("deletionTimestamp"))
+                .isFalse();
+    }
+
+    /** The write is held up on its way to the API server, while its retry begins and the resource changes. */
+    @Test
+    void shouldNotDeleteWithARequestThatIsSupersededAfterItsCheck() throws Exception {
+        operator.requests().before("DELETE", TABLES + "first", () -> {
+            operator.pool().supersede("slow");
+            assertThatCode(() -> api.mergePatch(TABLES + "first", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}"))
+                    .doesNotThrowAnyException();
+        });
+
+        assertThat(client.send("DELETE", PREFIX + "/first", "", "Tepui-Fence", "slow")
+                        .status())
+                .isEqualTo(503);
+        assertThat(api.get(TABLES + "first").at("/metadata").has("deletionTimestamp"))
+                .isFalse();
+    }
+
+    @Test
+    void shouldCreateATableAsSoonAsThePoolHasDeletedItsPredecessor() throws Exception {
+        client.post(PREFIX, createTable("again"));
+        operator.awaitReady(TABLES + "again");
+        String uid = api.get(TABLES + "again").at("/metadata/uid").asText();
+        client.delete("again");
+        patiently()
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> !operator.pool().tableNames().contains("again"));
+
+        // SDKs retry after a 503, which a slow machine can cause, but not after a 409.
+        int status = patiently()
+                .pollDelay(Duration.ZERO)
+                .until(() -> client.post(PREFIX, createTable("again")).status(), code -> code != 503);
+
+        assertThat(status).isEqualTo(201);
+        assertThat(api.get(TABLES + "again").at("/metadata/uid").asText()).isNotEqualTo(uid);
     }
 
     /** Deleting one of them would only hand the table to the other. */

@@ -14,18 +14,25 @@ import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.TableNames;
+import dev.tepui.operator.nodeclient.Answer;
+import dev.tepui.operator.nodeclient.TableState;
+import dev.tepui.operator.observe.PoolTables;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.FieldOwners;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * Creates, changes and deletes Table resources for SDKs. Reads from the API server, not from a cache: these calls are
@@ -64,15 +71,27 @@ public final class TableResources {
      */
     private static final int ATTEMPTS = 20;
 
-    private final KubernetesClient client;
+    /** A member waits five seconds for the response. */
+    private static final long REMOVAL_SECONDS = 3;
 
-    public TableResources(KubernetesClient client) {
+    /** Status codes of a patch that names the UID of a resource that no longer exists. */
+    private static final Set<Integer> GONE_OR_RECREATED = Set.of(404, 409, 422);
+
+    private static final Logger LOG = Logger.getLogger(TableResources.class);
+
+    private static final Result CONTENDED = unavailable("The Table resource is being changed by others all the time.");
+
+    private final KubernetesClient client;
+    private final PoolTables pools;
+
+    public TableResources(KubernetesClient client, PoolTables pools) {
         this.client = client;
+        this.pools = pools;
     }
 
-    /** @param attempt of the SDK; one that repeats the creation of the table is told that it is done */
-    public Result create(PoolNames pool, TableSpec spec, Optional<SdkAttempt> attempt) {
-        return answered(() -> tryCreate(pool, spec, attempt));
+    /** Creates the resource. A retry of the request that created it succeeds too. */
+    public Result create(ProvisioningRequest origin, TableSpec spec) {
+        return answered(() -> tryCreate(origin, spec));
     }
 
     /**
@@ -80,12 +99,12 @@ public final class TableResources {
      *
      * @param request what {@link SpecChange#of} takes
      */
-    public Result update(PoolNames pool, String tableName, JsonNode request) {
-        return answered(() -> tryUpdate(pool, tableName, request));
+    public Result update(ProvisioningRequest origin, String tableName, JsonNode request) {
+        return answered(() -> tryUpdate(origin, tableName, request));
     }
 
-    public Result delete(PoolNames pool, String tableName) {
-        return answered(() -> tryDelete(pool, tableName));
+    public Result delete(ProvisioningRequest origin, String tableName) {
+        return answered(() -> tryDelete(origin, tableName));
     }
 
     /** What the API server refuses, or an admission policy, is an answer too, not a failure of this operator. */
@@ -97,25 +116,118 @@ public final class TableResources {
         }
     }
 
-    private Result tryCreate(PoolNames pool, TableSpec spec, Optional<SdkAttempt> attempt) {
+    private Result tryCreate(ProvisioningRequest origin, TableSpec spec) {
+        PoolNames pool = origin.pool();
         String tableName = spec.getTableName();
-        Optional<Table> present = find(pool, tableName);
-        if (present.isPresent()) {
-            return found(present.get(), attempt);
+        List<Table> present = all(pool, tableName);
+        if (!present.isEmpty()) {
+            boolean areTerminating = present.stream().allMatch(Table::isMarkedForDeletion);
+            Optional<Result> taken = areTerminating
+                    ? awaitRemoval(origin, present)
+                    : Optional.of(found(present.getFirst(), origin.attempt()));
+            if (taken.isPresent()) {
+                return taken.get();
+            }
         }
         // The plain name may be taken by a table whose name differs in case only.
         for (String name : List.of(TableNames.resourceName(tableName), TableNames.resourceNameWithHash(tableName))) {
             Table table = TableFromCreateTable.resource(pool, name, spec);
-            attempt.ifPresent(known -> known.noteOn(table));
+            origin.attempt().ifPresent(known -> known.noteOn(table));
+            Optional<Result> stale = staleness(origin, table);
+            if (stale.isPresent()) {
+                return stale.get();
+            }
             if (isCreated(table)) {
                 return new Result.Done();
             }
-            present = find(pool, tableName);
-            if (present.isPresent()) {
-                return found(present.get(), attempt);
+            Optional<Table> other = find(pool, tableName);
+            if (other.isPresent()) {
+                return found(other.get(), origin.attempt());
             }
         }
         return inUse(tableName);
+    }
+
+    /**
+     * A resource outlives its table until the reconciler removes the finalizer, but clients may reuse the name as soon
+     * as the table is gone.
+     *
+     * @return empty once the resources have been removed
+     */
+    private Optional<Result> awaitRemoval(ProvisioningRequest origin, List<Table> terminating) {
+        String tableName = terminating.getFirst().getSpec().getTableName();
+        Answer<TableState> inPool = pools.table(origin.pool(), tableName);
+        if (inPool instanceof Answer.Ok<TableState>) {
+            return Optional.of(found(terminating.getFirst(), origin.attempt()));
+        }
+        if (inPool instanceof Answer.Unreachable<TableState>(String message)) {
+            return Optional.of(unavailable("The pool did not report whether the table still exists: " + message));
+        }
+        for (Table table : terminating) {
+            String uid = table.getMetadata().getUid();
+            try {
+                client.resource(table)
+                        .waitUntilCondition(
+                                now -> now == null
+                                        || !uid.equals(now.getMetadata().getUid()),
+                                REMOVAL_SECONDS,
+                                TimeUnit.SECONDS);
+            } catch (KubernetesClientTimeoutException stillThere) {
+                return Optional.of(notRemoved(table));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The client retries while this operator holds the resource. Another controller's finalizer may stay for ever. */
+    private static Result notRemoved(Table table) {
+        String message = "The Table resource " + table.getMetadata().getName() + " in namespace "
+                + table.getMetadata().getNamespace() + " is still being deleted. It has the finalizers "
+                + table.getFinalizers() + ".";
+        return table.hasFinalizer(TableNames.FINALIZER) ? unavailable(message) : new Result.InUse(message);
+    }
+
+    /**
+     * Checks with the pool that no retry has superseded the request and that its table has not been recreated. Call it
+     * after reading the resource, and write only over the version that was read: a retry that begins after the check
+     * then either causes a conflict or finds the change made.
+     *
+     * @return empty when the request may be executed
+     */
+    private Optional<Result> staleness(ProvisioningRequest origin, Table resource) {
+        if (origin.fence().isEmpty() && origin.tableId().isEmpty()) {
+            return Optional.empty();
+        }
+        String tableName = resource.getSpec().getTableName();
+        return switch (pools.checkFence(origin.pool(), tableName, origin.fence())) {
+            case Answer.Ok<TableState>(TableState state) -> mismatch(origin, resource, state);
+            case Answer.NotFound<TableState> none -> origin.tableId().map(id -> new Result.NotFound());
+            case Answer.Unreachable<TableState>(String message) -> unconfirmed(tableName, message);
+            case Answer.Conflict<TableState>(String message) -> unconfirmed(tableName, message);
+            case Answer.Invalid<TableState>(String message) -> unconfirmed(tableName, message);
+        };
+    }
+
+    private static Optional<Result> mismatch(ProvisioningRequest origin, Table resource, TableState state) {
+        if (origin.tableId().isEmpty()) {
+            // A creation. If another attempt has just created the table, the conflict on the resource reveals that.
+            return Optional.empty();
+        }
+        // A resource that does not own a table that is being deleted waits to create the next table of that name.
+        boolean isOfNextTable =
+                state.isDeleting() && !resource.getMetadata().getUid().equals(state.resource());
+        return origin.tableId().get().equals(state.id()) && !isOfNextTable
+                ? Optional.empty()
+                : Optional.of(new Result.NotFound());
+    }
+
+    private static Optional<Result> unconfirmed(String tableName, String reason) {
+        LOG.infof("provisioning request was not executed table=%s reason=%s", tableName, reason);
+        return Optional.of(unavailable("The pool did not confirm the request: " + reason));
+    }
+
+    private static Result unavailable(String message) {
+        return new Result.Refused(HttpURLConnection.HTTP_UNAVAILABLE, message);
     }
 
     private static Result found(Table table, Optional<SdkAttempt> attempt) {
@@ -124,13 +236,17 @@ public final class TableResources {
                 : inUse(table.getSpec().getTableName());
     }
 
-    private Result tryUpdate(PoolNames pool, String tableName, JsonNode request) {
+    private Result tryUpdate(ProvisioningRequest origin, String tableName, JsonNode request) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Optional<Table> found = find(pool, tableName);
+            Optional<Table> found = find(origin.pool(), tableName);
             if (found.isEmpty()) {
                 return new Result.NotFound();
             }
             Table table = found.get();
+            Optional<Result> stale = staleness(origin, table);
+            if (stale.isPresent()) {
+                return stale.get();
+            }
             Optional<IndexList> unsaid = IndexList.unsaid(table, request);
             if (unsaid.isPresent()) {
                 return new Result.Refused(HttpURLConnection.HTTP_CONFLICT, indexesUnsaid(table, unsaid.get()));
@@ -149,8 +265,7 @@ public final class TableResources {
                 return new Result.Done();
             }
         }
-        return new Result.Refused(
-                HttpURLConnection.HTTP_UNAVAILABLE, "The Table resource is being changed by others all the time.");
+        return CONTENDED;
     }
 
     private static boolean isApplied(Table table, SpecField field) {
@@ -177,41 +292,59 @@ public final class TableResources {
         return change.patch().isEmpty() || new Edit(FIELD_MANAGER, "spec", change.patch()).isWritten(table, client);
     }
 
-    private Result tryDelete(PoolNames pool, String tableName) {
-        List<Table> found = all(pool, tableName);
-        if (found.isEmpty()) {
-            return new Result.NotFound();
+    private Result tryDelete(ProvisioningRequest origin, String tableName) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            List<Table> found = all(origin.pool(), tableName);
+            if (found.isEmpty()) {
+                return new Result.NotFound();
+            }
+            Table table = found.getFirst();
+            Optional<Result> rejection = staleness(origin, table).or(() -> obstacleToDeletion(found));
+            if (rejection.isPresent()) {
+                return rejection.get();
+            }
+            String version = table.getMetadata().getResourceVersion();
+            if (!isConflict(
+                    () -> client.resource(table).lockResourceVersion(version).delete())) {
+                noteSdk(table);
+                return new Result.Done();
+            }
         }
-        Table table = found.get(0);
+        return CONTENDED;
+    }
+
+    private static Optional<Result> obstacleToDeletion(List<Table> found) {
+        Table table = found.getFirst();
         if (found.size() > 1) {
-            return new Result.Refused(
+            return Optional.of(new Result.Refused(
                     HttpURLConnection.HTTP_CONFLICT,
                     "The Table resources " + table.getMetadata().getName() + " and "
-                            + found.get(1).getMetadata().getName() + " in namespace " + pool.namespace()
+                            + found.get(1).getMetadata().getName() + " in namespace "
+                            + table.getMetadata().getNamespace()
                             + " both have this tableName: one takes the table over when the other is deleted. Delete"
-                            + " them there.");
+                            + " them there."));
         }
         if (Boolean.TRUE.equals(table.getSpec().getDeletionProtectionEnabled())) {
-            return new Result.Refused(HttpURLConnection.HTTP_CONFLICT, PROTECTED);
+            return Optional.of(new Result.Refused(HttpURLConnection.HTTP_CONFLICT, PROTECTED));
         }
         if (Annotations.retains(table.getMetadata().getAnnotations())) {
-            return new Result.Refused(
+            return Optional.of(new Result.Refused(
                     HttpURLConnection.HTTP_CONFLICT,
-                    "The Table resource " + table.getMetadata().getName() + " has deletion-policy retain.");
+                    "The Table resource " + table.getMetadata().getName() + " has deletion-policy retain."));
         }
-        client.resource(table).delete();
-        noteSdk(table);
-        return new Result.Done();
+        return Optional.empty();
     }
 
     /** After the deletion: a note on a resource that stays would hold for ever. */
     private void noteSdk(Table table) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        // The API server rejects the patch if the resource has been recreated.
+        patch.withObject("/metadata").put("uid", table.getMetadata().getUid());
         patch.withObject("/metadata/annotations").put(Annotations.DELETED_BY_SDK, "true");
         try {
             client.resource(table).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
         } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+            if (!GONE_OR_RECREATED.contains(e.getCode())) {
                 throw e;
             }
         }

@@ -29,10 +29,14 @@ import java.util.function.Supplier;
  * forwards to the leader of the catalogue. All calls may be repeated, so an unknown outcome at one member is no
  * obstacle to asking the next one. A member that lets a call wait in vain is left out of the others' turns until it
  * answers again.
+ *
+ * <p>A paused member may execute a call long after another member has. Every change therefore carries a fencing token
+ * from the pool: it is applied once, and never after a later change of the same subject.
  */
 public final class HttpNodeClient implements NodeClient {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BACKUPS = "/v1/backups";
+    private static final String FENCES = "/v1/fences";
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
@@ -85,6 +89,16 @@ public final class HttpNodeClient implements NodeClient {
     }
 
     @Override
+    public Answer<TableState> checkFence(PoolAccess pool, String tableName, Optional<String> fence) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("tableName", tableName);
+        fence.ifPresent(text -> body.put("fence", text));
+        return firstAnswer(
+                pool,
+                host -> request(pool, host, FENCES + "/check").POST(json(body)).build(),
+                answer -> read(answer, TableState.class));
+    }
+
+    @Override
     public Answer<List<TableState>> tables(PoolAccess pool) {
         return firstAnswer(
                 pool,
@@ -120,10 +134,8 @@ public final class HttpNodeClient implements NodeClient {
                 .put("tableName", tableName)
                 .put("name", name)
                 .put("resource", resource);
-        return firstAnswer(
-                pool,
-                host -> request(pool, host, BACKUPS).POST(json(body)).build(),
-                answer -> read(answer, BackupState.class));
+        return change(
+                pool, host -> request(pool, host, BACKUPS).POST(json(body)), answer -> read(answer, BackupState.class));
     }
 
     @Override
@@ -135,8 +147,7 @@ public final class HttpNodeClient implements NodeClient {
     @Override
     public Answer<TableState> deleteTable(PoolAccess pool, String name, String resource) {
         String path = tablePath(name) + "?resource=" + encode(resource);
-        return firstAnswer(
-                pool, host -> request(pool, host, path).DELETE().build(), body -> read(body, TableState.class));
+        return change(pool, host -> request(pool, host, path).DELETE(), body -> read(body, TableState.class));
     }
 
     @Override
@@ -155,8 +166,31 @@ public final class HttpNodeClient implements NodeClient {
     }
 
     private <T> Answer<T> put(PoolAccess pool, String path, ObjectNode body, Parser<T> parse) {
-        return firstAnswer(
-                pool, host -> request(pool, host, path).PUT(json(body)).build(), parse);
+        return change(pool, host -> request(pool, host, path).PUT(json(body)), parse);
+    }
+
+    /** Sends a change with a new fencing token, or without one if the pool's version has no fences. */
+    private <T> Answer<T> change(PoolAccess pool, Function<String, HttpRequest.Builder> request, Parser<T> parse) {
+        Answer<String> issued = firstAnswer(
+                pool,
+                host -> request(pool, host, FENCES)
+                        .POST(BodyPublishers.noBody())
+                        .build(),
+                body -> JSON.readTree(body).required("token").asText());
+        return switch (issued) {
+            case Answer.Ok<String>(String token) ->
+                firstAnswer(
+                        pool,
+                        host -> request.apply(host)
+                                .header("Tepui-Fencing-Token", token)
+                                .build(),
+                        parse);
+            case Answer.NotFound<String> none ->
+                firstAnswer(pool, host -> request.apply(host).build(), parse);
+            case Answer.Unreachable<String>(String message) -> new Answer.Unreachable<>(message);
+            case Answer.Conflict<String>(String message) -> new Answer.Unreachable<>(message);
+            case Answer.Invalid<String>(String message) -> new Answer.Unreachable<>(message);
+        };
     }
 
     /** A member that lets the call wait is still heard while the next one is asked. */

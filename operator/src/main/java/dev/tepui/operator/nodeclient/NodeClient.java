@@ -2,6 +2,7 @@ package dev.tepui.operator.nodeclient;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The storage nodes' admin API.
@@ -18,6 +19,12 @@ public interface NodeClient {
 
     /** One table of the catalogue, asked from the first member that answers. */
     Answer<TableState> table(PoolAccess pool, String name);
+
+    /**
+     * The table that has a name now, with only its identifier, status and owner. Unreachable if a later attempt has
+     * superseded the fence. Call it only for requests of members that send fences or table identifiers.
+     */
+    Answer<TableState> checkFence(PoolAccess pool, String tableName, Optional<String> fence);
 
     /** All tables of the catalogue. */
     Answer<List<TableState>> tables(PoolAccess pool);

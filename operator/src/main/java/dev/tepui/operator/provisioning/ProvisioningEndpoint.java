@@ -2,6 +2,7 @@ package dev.tepui.operator.provisioning;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.tepui.crd.v1alpha1.TableSpec;
+import dev.tepui.operator.apply.ProvisioningRequest;
 import dev.tepui.operator.apply.TableResources;
 import dev.tepui.operator.apply.TableResources.Result;
 import dev.tepui.operator.desired.SdkAttempt;
@@ -10,14 +11,15 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.AdminTokens;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.net.HttpURLConnection;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
@@ -37,20 +39,15 @@ public class ProvisioningEndpoint {
         this.tables = tables;
     }
 
-    /**
-     * Takes a CreateTable request as the SDK sent it, already validated.
-     *
-     * @param attempt names the request and the client's attempt at it, see {@link SdkAttempt}; null when nobody knows
-     */
+    /** Takes a CreateTable request as the SDK sent it, already validated. */
     @POST
     public Response create(
-            @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization,
-            @HeaderParam("Tepui-Attempt") String attempt,
+            @Context HttpHeaders headers,
             @PathParam("namespace") String namespace,
             @PathParam("pool") String pool,
             String request) {
         PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isOf(names, authorization, tokens)) {
+        if (!MemberRequest.isOf(names, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
             return MemberRequest.unauthorized();
         }
         TableSpec spec;
@@ -63,26 +60,27 @@ public class ProvisioningEndpoint {
             return MemberRequest.error(MemberRequest.UNPROCESSABLE, "Validation", "TableName is missing");
         }
         LOG.infof("SDK creates table %s in pool %s of namespace %s", spec.getTableName(), pool, namespace);
-        return response(tables.create(names, spec, SdkAttempt.parse(attempt)), HttpURLConnection.HTTP_CREATED);
+        return response(tables.create(origin(names, headers), spec), HttpURLConnection.HTTP_CREATED);
     }
 
     /** Takes the members of an UpdateTable request that are to change, and tags; see {@code SpecChange}. */
     @PATCH
     @Path("{tableName}")
     public Response update(
-            @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization,
+            @Context HttpHeaders headers,
             @PathParam("namespace") String namespace,
             @PathParam("pool") String pool,
             @PathParam("tableName") String tableName,
             String request) {
         PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isOf(names, authorization, tokens)) {
+        if (!MemberRequest.isOf(names, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
             return MemberRequest.unauthorized();
         }
         LOG.infof("SDK changes table %s in pool %s of namespace %s", tableName, pool, namespace);
         try {
             return response(
-                    tables.update(names, tableName, MemberRequest.JSON.readTree(request)), HttpURLConnection.HTTP_OK);
+                    tables.update(origin(names, headers), tableName, MemberRequest.JSON.readTree(request)),
+                    HttpURLConnection.HTTP_OK);
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return MemberRequest.error(MemberRequest.UNPROCESSABLE, "Validation", e.getMessage());
         }
@@ -92,16 +90,24 @@ public class ProvisioningEndpoint {
     @DELETE
     @Path("{tableName}")
     public Response delete(
-            @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization,
+            @Context HttpHeaders headers,
             @PathParam("namespace") String namespace,
             @PathParam("pool") String pool,
             @PathParam("tableName") String tableName) {
         PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isOf(names, authorization, tokens)) {
+        if (!MemberRequest.isOf(names, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
             return MemberRequest.unauthorized();
         }
         LOG.infof("SDK deletes table %s in pool %s of namespace %s", tableName, pool, namespace);
-        return response(tables.delete(names, tableName), HttpURLConnection.HTTP_ACCEPTED);
+        return response(tables.delete(origin(names, headers), tableName), HttpURLConnection.HTTP_ACCEPTED);
+    }
+
+    private static ProvisioningRequest origin(PoolNames pool, HttpHeaders headers) {
+        return new ProvisioningRequest(
+                pool,
+                SdkAttempt.parse(headers.getHeaderString("Tepui-Attempt")),
+                Optional.ofNullable(headers.getHeaderString("Tepui-Fence")),
+                Optional.ofNullable(headers.getHeaderString("Tepui-Table-Id")));
     }
 
     private static Response response(Result result, int done) {

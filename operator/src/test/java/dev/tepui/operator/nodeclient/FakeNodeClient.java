@@ -36,6 +36,11 @@ public final class FakeNodeClient implements NodeClient {
     public OptionalInt failCall = OptionalInt.empty();
 
     @Override
+    public Answer<TableState> checkFence(PoolAccess pool, String tableName, Optional<String> fence) {
+        return table(pool, tableName);
+    }
+
+    @Override
     public Map<String, Answer<NodeStatus>> statuses(PoolAccess pool) {
         boolean fails = fails("statuses");
         Map<String, Answer<NodeStatus>> answers = new LinkedHashMap<>();

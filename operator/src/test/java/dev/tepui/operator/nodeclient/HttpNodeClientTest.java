@@ -61,6 +61,7 @@ class HttpNodeClientTest {
     private HttpServer server;
     private final Semaphore arrivals = new Semaphore(0);
     private volatile CountDownLatch hanging = new CountDownLatch(0);
+    private volatile String token;
     private volatile int status = 200;
     private volatile String body = "{}";
 
@@ -69,6 +70,12 @@ class HttpNodeClientTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(HOST), 0), 0);
         server.setExecutor(handlers);
         server.createContext("/", this::answer);
+        server.createContext("/v1/fences", exchange -> {
+            byte[] issued = "{\"token\":7}".getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, issued.length);
+            exchange.getResponseBody().write(issued);
+            exchange.close();
+        });
         server.start();
     }
 
@@ -129,6 +136,7 @@ class HttpNodeClientTest {
                         Optional.empty()));
 
         TableState state = ((Answer.Ok<TableState>) answer).value();
+        assertThat(token).isEqualTo("7");
         assertThat(state.isActive()).isTrue();
         assertThat(state.resource()).isEqualTo(put.get("resource").asText());
         assertThat(state.definition()).isEqualTo(put.get("definition"));
@@ -448,6 +456,7 @@ class HttpNodeClientTest {
         recipients.add(Stream.of("Tepui-Pool", "Tepui-Member", "Tepui-Pool-Id")
                 .map(header -> String.valueOf(exchange.getRequestHeaders().getFirst(header)))
                 .collect(Collectors.joining(" ")));
+        token = exchange.getRequestHeaders().getFirst("Tepui-Fencing-Token");
         CountDownLatch end = hanging;
         arrivals.release();
         await(end);

@@ -4,6 +4,7 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class Call {
     private PlanAuthorizer planAuthorizer;
 
     private volatile boolean hasAuthorizedPlan;
+    private volatile Fence fence;
 
     /** Of the body, which is large when many items are written; null before it is asked for. */
     private Integer checksum;
@@ -67,6 +69,18 @@ public final class Call {
         return invocation == null ? null : attempt(named().putString(step));
     }
 
+    /** Makes the number of the client's attempt the fencing token of all steps that follow. */
+    void enableFence() {
+        fence = invocation == null
+                ? null
+                : new Fence(UUID.nameUUIDFromBytes(named().toByteArray()), invocation.attempt());
+    }
+
+    /** The fence of a control-plane request; null for other requests and when attempts cannot be told apart. */
+    public Fence fence() {
+        return fence;
+    }
+
     /** Whoever uses an id for something else does not get the answer to another request. */
     private BinaryWriter named() {
         Integer known = checksum;
@@ -84,7 +98,7 @@ public final class Call {
     }
 
     private Attempt attempt(BinaryWriter name) {
-        return new Attempt(UUID.nameUUIDFromBytes(name.toByteArray()), invocation.attempt());
+        return new Attempt(UUID.nameUUIDFromBytes(name.toByteArray()), invocation.attempt(), fence);
     }
 
     /** Who makes the request. */

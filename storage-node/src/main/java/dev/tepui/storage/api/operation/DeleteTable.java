@@ -29,7 +29,7 @@ final class DeleteTable implements Operation {
             return replicas.checkNotNeeded(table)
                     .thenCompose(spare -> provisioning.delete(table, call.attempt("delete")))
                     .thenApply(deleted -> {
-                        replicas.tellGone(table);
+                        replicas.tellGone(table, call.fence());
                         return out -> {
                             out.beginObject().name("TableDescription");
                             description.write(out, deleted, "DELETING", TableDescription.Statistics.NONE);

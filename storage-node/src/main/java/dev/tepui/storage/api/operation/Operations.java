@@ -136,6 +136,9 @@ public final class Operations {
         operations.put("UpdateTable", new UpdateTable(lookup, groups, provisioning, description, replicas));
         operations.put("UpdateTimeToLive", new UpdateTimeToLive(lookup, provisioning));
         operations.putAll(others);
+        operations.replaceAll((name, operation) -> FencedOperation.isNeededFor(name)
+                ? new FencedOperation(operation, environment.tables(), poolVersion)
+                : operation);
         operations.forEach((name, operation) ->
                 entries.put(name, new Entry(name, model.target(name), model.input(name), operation)));
     }

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.scaling.ScalableDimension;
@@ -79,7 +80,8 @@ final class ReplicaUpdating {
             throw ApiError.validation(ReplicaErrors.BEING_UPGRADED);
         }
         if (update.action() == Action.PROTECT) {
-            return protect(table, update.request().isTrue("DisassociationProtectionEnabled"));
+            return protect(
+                    table, update.request().isTrue("DisassociationProtectionEnabled"), Attempt.fenceOf(attemptOrNull));
         }
         checkRegion(update, table.definition().replicas());
         if (table.consumers().replicas().all().stream().anyMatch(this::isUnderWay)) {
@@ -105,7 +107,7 @@ final class ReplicaUpdating {
                 new ReplicaOverrides(table, parts.encryption()).check(update.request());
                 yield CompletableFuture.completedFuture(table);
             }
-            case DISASSOCIATE -> disassociate(table);
+            case DISASSOCIATE -> disassociate(table, Attempt.fenceOf(attemptOrNull));
             case PROTECT -> throw new IllegalStateException("done above");
         };
     }
@@ -173,8 +175,9 @@ final class ReplicaUpdating {
         List<String> all = new ArrayList<>(others);
         all.add(parts.here());
         all.add(region);
-        return ask(region, new Demand.Create(table.name(), definitionFor(table), all, table.id()))
-                .thenCompose(made -> name(table, region, true))
+        Fence fence = Attempt.fenceOf(attemptOrNull);
+        return ask(region, new Demand.Create(table.name(), definitionFor(table), all, table.id()).fencedBy(fence))
+                .thenCompose(made -> name(table, region, true, fence))
                 .thenCompose(named -> parts.provisioning()
                         .update(table, TableChange.of(new ReplicaChange(region, true)), attemptOrNull));
     }
@@ -207,10 +210,12 @@ final class ReplicaUpdating {
     }
 
     private CompletionStage<Table> delete(Table table, String region, Attempt attemptOrNull) {
+        Fence fence = Attempt.fenceOf(attemptOrNull);
         CompletionStage<Void> gone = parts.link().others().contains(region)
-                ? ask(region, new Demand.Delete(table.name())).exceptionally(failure -> checkStranger(region, failure))
+                ? ask(region, new Demand.Delete(table.name()).fencedBy(fence))
+                        .exceptionally(failure -> checkStranger(region, failure))
                 : CompletableFuture.completedFuture(null);
-        return gone.thenCompose(deleted -> name(table, region, false))
+        return gone.thenCompose(deleted -> name(table, region, false, fence))
                 .thenCompose(named -> parts.provisioning()
                         .update(table, TableChange.of(new ReplicaChange(region, false)), attemptOrNull));
     }
@@ -225,11 +230,12 @@ final class ReplicaUpdating {
     }
 
     /** Has all other regions know that a region joins or leaves. */
-    private CompletionStage<Void> name(Table table, String region, boolean joins) {
+    private CompletionStage<Void> name(Table table, String region, boolean joins, Fence fenceOrNull) {
         CompletionStage<Void> named = CompletableFuture.completedFuture(null);
         for (String other : table.definition().replicas()) {
             if (!other.equals(region) && parts.link().others().contains(other)) {
-                named = named.thenCompose(before -> ask(other, new Demand.Name(table.name(), region, joins)));
+                named = named.thenCompose(
+                        before -> ask(other, new Demand.Name(table.name(), region, joins).fencedBy(fenceOrNull)));
             }
         }
         return named;
@@ -251,7 +257,7 @@ final class ReplicaUpdating {
     }
 
     /** The table names no other region any more; before it is alone, they get what they have not got yet. */
-    private CompletionStage<Table> disassociate(Table table) {
+    private CompletionStage<Table> disassociate(Table table, Fence fenceOrNull) {
         if (table.definition().replicas().isEmpty()) {
             throw ApiError.validation(ReplicaErrors.strangers(parts.here()));
         }
@@ -262,13 +268,13 @@ final class ReplicaUpdating {
         }
         CompletionStage<Table> alone = CompletableFuture.completedFuture(table);
         for (String region : table.definition().replicas()) {
-            alone = alone.thenCompose(present ->
-                    parts.provisioning().update(present, TableChange.of(new ReplicaChange(region, false)), null));
+            alone = alone.thenCompose(present -> parts.provisioning()
+                    .update(present, TableChange.of(new ReplicaChange(region, false)), Attempt.fencedBy(fenceOrNull)));
         }
         return alone;
     }
 
-    private CompletionStage<Table> protect(Table table, boolean wanted) {
+    private CompletionStage<Table> protect(Table table, boolean wanted, Fence fenceOrNull) {
         TableReplicas present = table.consumers().replicas();
         if (present.stamping() == null) {
             throw ApiError.validation(ReplicaErrors.strangers(parts.here()));
@@ -279,7 +285,8 @@ final class ReplicaUpdating {
         return parts.groups()
                 .write(
                         Replica.CATALOGUE,
-                        new Command.ReplaceReplicas(table.number(), present, present.withProtection(wanted)))
+                        new Command.ReplaceReplicas(table.number(), present, present.withProtection(wanted)),
+                        Attempt.fencedBy(fenceOrNull))
                 .thenApply(reply -> {
                     if (reply instanceof Reply.TableIs(var changed)) {
                         return changed;
@@ -310,13 +317,18 @@ final class ReplicaUpdating {
      * Has the other regions know that a table is deleted here. Whoever does not hear it finds out by himself, and shows
      * a region without the table until somebody removes it.
      */
-    void tellGone(Table table) {
+    void tellGone(Table table, Fence fenceOrNull) {
         for (String region : table.definition().replicas()) {
             if (parts.link().others().contains(region)) {
-                ask(region, new Demand.Name(table.name(), parts.here(), false)).exceptionally(failure -> {
-                    LOG.info("{} has not heard that table {} is deleted: {}", region, table.name(), failure.toString());
-                    return null;
-                });
+                ask(region, new Demand.Name(table.name(), parts.here(), false).fencedBy(fenceOrNull))
+                        .exceptionally(failure -> {
+                            LOG.info(
+                                    "{} has not heard that table {} is deleted: {}",
+                                    region,
+                                    table.name(),
+                                    failure.toString());
+                            return null;
+                        });
             }
         }
     }

@@ -26,7 +26,7 @@ final class DeregisterScalableTarget implements Operation {
             throw name.notFound();
         }
         return targets.latest()
-                .thenCompose(catalogue -> keepUnits(catalogue, name.scaled()))
+                .thenCompose(catalogue -> keepUnits(call, catalogue, name.scaled()))
                 .thenCompose(kept -> targets.change(call, name.scaled(), (catalogue, before) -> {
                     if (before == null) {
                         throw name.notFound();
@@ -36,10 +36,10 @@ final class DeregisterScalableTarget implements Operation {
                 .thenApply(removed -> Targets.NOTHING);
     }
 
-    private CompletionStage<Void> keepUnits(Catalogue catalogue, ScalableDimension of) {
+    private CompletionStage<Void> keepUnits(Call call, Catalogue catalogue, ScalableDimension of) {
         Table table = catalogue.get(of.table());
         return table == null || !catalogue.scaling().containsKey(of.text())
                 ? CompletableFuture.completedFuture(null)
-                : provisioning.keepUnits(table, of.index());
+                : provisioning.keepUnits(table, of.index(), call.fence());
     }
 }

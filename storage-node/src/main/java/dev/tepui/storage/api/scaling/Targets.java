@@ -48,12 +48,15 @@ record Targets(ScalableTargets stored, LongSupplier epochMillis, Supplier<UUID> 
         if (stored.obstacle() != null) {
             throw ApiError.validation(stored.obstacle());
         }
-        return stored.change(of, (catalogue, before) -> {
-            if (catalogue.get(of.table()) != null) {
-                call.table(of.table());
-            }
-            return change.apply(catalogue, before);
-        });
+        return stored.change(
+                of,
+                (catalogue, before) -> {
+                    if (catalogue.get(of.table()) != null) {
+                        call.table(of.table());
+                    }
+                    return change.apply(catalogue, before);
+                },
+                call.fence());
     }
 
     /** Changes the target whose ARN a request has; refused when there is none. */

@@ -36,7 +36,7 @@ public record Exchange(Supplier<ApiModel> model, Provisioning provisioning, Stri
                         scheduler,
                         pool.tables(),
                         stores,
-                        new ImportedTable(pool.tables(), provisioning, region),
+                        new ImportedTable(pool.tables(), pool.groups(), provisioning, region),
                         model)));
     }
 }

@@ -171,21 +171,20 @@ public final class TableScaling {
                 .toList();
         return Scaling.of(target, units, wanted, now)
                 .filter(scaling -> scaling.units() > units || units > target.maxUnits() || staysUntil <= now)
-                .map(scaling -> scale(of, units, scaling, now))
+                .map(scaling -> scale(table, new Step(of, units, scaling), now))
                 .orElseGet(() -> done(null));
     }
 
-    private CompletionStage<Void> scale(ScalableDimension of, long units, Scaling scaling, long now) {
+    private CompletionStage<Void> scale(Table table, Step step, long now) {
+        ScalableDimension of = step.of();
+        Scaling scaling = step.scaling();
         Throughput wanted =
                 of.units() == Units.READ ? new Throughput(scaling.units(), 0) : new Throughput(0, scaling.units());
         return parts.tables()
+                .pinnedTo(table)
                 .change(of.table(), TableChange.ofUnits(of.index(), wanted))
                 .thenCompose(reply -> note(
-                        of,
-                        activity(
-                                new Step(of, units, scaling),
-                                reply instanceof Reply.Refused refused ? refused.message() : null,
-                                now)));
+                        of, activity(step, reply instanceof Reply.Refused refused ? refused.message() : null, now)));
     }
 
     /** One change of provisioned units. */

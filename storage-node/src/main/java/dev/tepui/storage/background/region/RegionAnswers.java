@@ -1,6 +1,8 @@
 package dev.tepui.storage.background.region;
 
+import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply.Refused.Kind;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.region.Greeting;
@@ -74,20 +76,27 @@ public final class RegionAnswers implements RegionHost {
 
     @Override
     public CompletionStage<Demand.Outcome> asked(String region, Demand demand) {
-        return parts.tables()
-                .latest()
-                .thenCompose(catalogue -> {
-                    if (catalogue.poolVersion() < PoolVersion.REGIONS) {
-                        return refused(Kind.VALIDATION, ReplicaErrors.BEING_UPGRADED);
-                    }
-                    Table table = catalogue.get(demand.table());
-                    return switch (demand) {
-                        case Demand.Create create -> create(region, create, table);
-                        case Demand.Name name -> name(region, name, table);
-                        case Demand.Delete ignored -> delete(region, table);
-                    };
-                })
-                .exceptionally(RegionAnswers::refusal);
+        return asked(region, demand, null).exceptionally(RegionAnswers::refusal);
+    }
+
+    private CompletionStage<Demand.Outcome> asked(String region, Demand demand, Attempt attemptOrNull) {
+        return parts.tables().latest().thenCompose(catalogue -> {
+            if (catalogue.poolVersion() < PoolVersion.REGIONS) {
+                return refused(Kind.VALIDATION, ReplicaErrors.BEING_UPGRADED);
+            }
+            Table table = catalogue.get(demand.table());
+            return switch (demand) {
+                case Demand.Create create -> create(region, create, table, attemptOrNull);
+                case Demand.Name name -> name(region, name, table, attemptOrNull);
+                case Demand.Delete ignored -> delete(region, table, attemptOrNull);
+                case Demand.Fenced(var fenced, var fence) -> {
+                    Fence known = catalogue.poolVersion() >= PoolVersion.SAFEGUARDS ? fence : null;
+                    yield parts.tables()
+                            .raise(known)
+                            .thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(known)));
+                }
+            };
+        });
     }
 
     @Override
@@ -107,7 +116,8 @@ public final class RegionAnswers implements RegionHost {
         throw cause instanceof RuntimeException other ? other : new CompletionException(cause);
     }
 
-    private CompletionStage<Demand.Outcome> create(String region, Demand.Create create, Table present) {
+    private CompletionStage<Demand.Outcome> create(
+            String region, Demand.Create create, Table present, Attempt attemptOrNull) {
         if (present != null) {
             return wasMadeFor(region, create.sourceId(), present)
                     ? CompletableFuture.completedFuture(DONE)
@@ -121,7 +131,9 @@ public final class RegionAnswers implements RegionHost {
                         .toList());
         JsonText request = new JsonText();
         TableDefinitionJson.write(request, definition);
-        return parts.provisioning().create(definition, request.toBytes(), null).thenApply(made -> DONE);
+        return parts.provisioning()
+                .create(definition, request.toBytes(), attemptOrNull)
+                .thenApply(made -> DONE);
     }
 
     /** Whoever asks again, since he has not heard the answer, finds a table that waits for his. */
@@ -132,7 +144,7 @@ public final class RegionAnswers implements RegionHost {
                 && (replica == null || !replica.isJoined() || replica.tableId().equals(sourceId));
     }
 
-    private CompletionStage<Demand.Outcome> name(String region, Demand.Name name, Table table) {
+    private CompletionStage<Demand.Outcome> name(String region, Demand.Name name, Table table, Attempt attemptOrNull) {
         boolean isGone = table == null || table.status() == Table.Status.DELETING;
         if (isGone && !name.joins()
                 || !isGone
@@ -144,11 +156,11 @@ public final class RegionAnswers implements RegionHost {
             return refused(Kind.VALIDATION, ReplicaErrors.strangers(parts.here()));
         }
         return parts.provisioning()
-                .update(table, TableChange.of(new ReplicaChange(name.region(), name.joins())), null)
+                .update(table, TableChange.of(new ReplicaChange(name.region(), name.joins())), attemptOrNull)
                 .thenApply(changed -> DONE);
     }
 
-    private CompletionStage<Demand.Outcome> delete(String region, Table table) {
+    private CompletionStage<Demand.Outcome> delete(String region, Table table, Attempt attemptOrNull) {
         if (table == null || table.status() == Table.Status.DELETING) {
             return CompletableFuture.completedFuture(DONE);
         }
@@ -161,7 +173,7 @@ public final class RegionAnswers implements RegionHost {
         return parts.last()
                 .missingIn(table)
                 .thenCompose(other -> other == null
-                        ? parts.provisioning().delete(table, null).thenApply(deleted -> DONE)
+                        ? parts.provisioning().delete(table, attemptOrNull).thenApply(deleted -> DONE)
                         : refused(Kind.RESOURCE_IN_USE, ReplicaErrors.isAhead(table.name(), parts.here(), other)));
     }
 

@@ -297,6 +297,12 @@ record CatalogueTransition(CatalogueRecords records) {
         return new Reply.TableIs(deleting);
     }
 
+    /** The rejection of a command whose table has been deleted or recreated; null when it is the same table. */
+    Reply mismatch(Command.IfTableIs pinned, PointView before) {
+        Table table = records.table(before, pinned.name());
+        return table != null && table.id().equals(pinned.id()) ? null : notFound(pinned.name());
+    }
+
     Reply lookAt(Command.LookAtTable look, PointView before) {
         Table table = records.table(before, look.name());
         return table == null ? notFound(look.name()) : new Reply.TableIs(table);

@@ -2,9 +2,11 @@ package dev.tepui.storage.group.statemachine;
 
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
+import dev.tepui.storage.model.pool.Fence;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -14,6 +16,7 @@ import java.util.function.Supplier;
  */
 final class Transition {
     private final ClientRequests clients;
+    private final Fences fences;
     private final RequestHistory history;
     private final ItemTransition items;
     private final ChangeTransition changes;
@@ -40,6 +43,7 @@ final class Transition {
         this.shard = ownership.shard();
         history = new RequestHistory(shard.group());
         clients = new ClientRequests(shard.group(), history);
+        fences = new Fences(clients);
         changes = new ChangeTransition(ownership);
         globalIndexes = new GlobalIndexTransition(shard.group());
         expiries = new ExpiryTransition(shard);
@@ -77,11 +81,15 @@ final class Transition {
         if (earlier != null) {
             return new Applied(writes, earlier);
         }
+        Step step = new Step(index, request.atMillis(), before, writes);
+        Fence fence = Attempt.fenceOf(request.attempt());
+        if (fence != null && !fences.tryAdvance(fence, step)) {
+            return new Applied(writes, Fences.SUPERSEDED);
+        }
         ClientRequests.Known known = clients.find(before, request, index);
         if (known.isRepeatedBy(request)) {
             return new Applied(writes, clients.reply(before, known, index));
         }
-        Step step = new Step(index, request.atMillis(), before, writes);
         Reply reply = perform(request, step);
         if (known.isNew() && clients.areTold(reply)) {
             clients.remember(step, request, reply);
@@ -103,8 +111,7 @@ final class Transition {
     private Reply perform(Request request, Step step) {
         Command command = request.command();
         if (shard.isCatalogue()) {
-            Reply objection = splitting.objection(command, step.before());
-            return objection == null ? performOwn(command, step) : objection;
+            return performInCatalogue(command, step);
         }
         Integer owner = ownership.givenTo(command);
         if (owner != null) {
@@ -113,6 +120,15 @@ final class Transition {
         return command instanceof Command.WriteItems(var writes)
                 ? writeAll(request, writes, step)
                 : performOwn(command, step);
+    }
+
+    private Reply performInCatalogue(Command command, Step step) {
+        if (command instanceof Command.IfTableIs pinned) {
+            Reply mismatch = catalogue.mismatch(pinned, step.before());
+            return mismatch == null ? performInCatalogue(pinned.command(), step) : mismatch;
+        }
+        Reply objection = splitting.objection(command, step.before());
+        return objection == null ? performOwn(command, step) : objection;
     }
 
     /** Each by itself, and once for a client. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.model.command;
 
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
+import dev.tepui.storage.model.pool.Fence;
 import java.util.UUID;
 
 /**
@@ -10,9 +11,31 @@ import java.util.UUID;
  *
  * @param request names what was asked for, the same in all attempts
  * @param number another one in each attempt, not negative
+ * @param fence makes the catalogue reject the attempt once a later one has begun; null for writes of items
  */
-public record Attempt(UUID request, int number) {
-    static final int KIND = 35;
+public record Attempt(UUID request, int number, Fence fence) {
+    private static final int KIND = 35;
+    private static final int FENCED_KIND = 37;
+
+    /** An attempt without a fence. */
+    public Attempt(UUID request, int number) {
+        this(request, number, null);
+    }
+
+    /**
+     * An attempt that is fenced but never deduplicated, because its number is always the same. For steps that run more
+     * than once in a request.
+     *
+     * @return null when there is no fence
+     */
+    public static Attempt fencedBy(Fence fenceOrNull) {
+        return fenceOrNull == null ? null : new Attempt(fenceOrNull.key(), 0, fenceOrNull);
+    }
+
+    /** The fence of an attempt; null when there is no attempt or it has no fence. */
+    public static Fence fenceOf(Attempt attemptOrNull) {
+        return attemptOrNull == null ? null : attemptOrNull.fence();
+    }
 
     /**
      * Tells the items of a request apart, see {@link Command.WriteItems}: half of a digest of table and key, so that
@@ -28,13 +51,25 @@ public record Attempt(UUID request, int number) {
     }
 
     void put(BinaryWriter out) {
-        out.putByte(KIND)
+        out.putByte(fence == null ? KIND : FENCED_KIND)
                 .putLong(request.getMostSignificantBits())
                 .putLong(request.getLeastSignificantBits())
                 .putVarint(number);
+        if (fence != null) {
+            out.putLong(fence.key().getMostSignificantBits())
+                    .putLong(fence.key().getLeastSignificantBits())
+                    .putVarint(fence.token());
+        }
     }
 
-    static Attempt get(BinaryReader in) {
-        return new Attempt(new UUID(in.getLong(), in.getLong()), CommandCodec.getCount(in));
+    /** Null when {@code kind} is that of a command. */
+    static Attempt get(int kind, BinaryReader in) {
+        if (kind != KIND && kind != FENCED_KIND) {
+            return null;
+        }
+        return new Attempt(
+                new UUID(in.getLong(), in.getLong()),
+                CommandCodec.getCount(in),
+                kind == KIND ? null : new Fence(new UUID(in.getLong(), in.getLong()), in.getVarint()));
     }
 }

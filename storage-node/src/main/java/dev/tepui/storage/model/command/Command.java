@@ -325,6 +325,9 @@ public sealed interface Command {
      */
     record LookAtTable(String name) implements Command {}
 
+    /** Catalogue: applies a command if the table of that name has that identifier; otherwise NOT_FOUND. */
+    record IfTableIs(String name, String id, Command command) implements Command {}
+
     /** Catalogue: forgets a table whose items are gone from every group. */
     record RemoveTable(int table) implements Command {}
 

@@ -32,6 +32,7 @@ import java.util.UUID;
  *   20 PrepareTransaction, 21 CommitTransaction, 22 FinishTransaction, 23 SettleTimeToLive, 24 SetSweeps,
  *   25 ForgetTransactions, 26 CheckItem, 27 ClaimTokens, 28 CancelTransaction, 29 PlacePool,
  *   30 MoveGroup, 31 NoteArrival, 32 NoteFailure, 33 RaiseVersion, 36 LookAtTable,
+ *   37 as 35, then key of a fence 16 · token varint, 38 IfTableIs, then another one,
  *   40 another kind of a write of an item, by DynamoDB's rules, 41 WriteItems, 42 hash and key, fields of 14,
  *   50 MarkTime, 51 NoteArchived, 52 LoadItems, 53 a moment varint, then 21 or 22,
  *   54 NoteGaps, 55 FinishBackup with ends, 56 NoteCrash,
@@ -103,11 +104,9 @@ public final class CommandCodec {
             case Command.BeginDeleteTable(var name, var resource) ->
                 out.putByte(5).putString(name).putOptionalString(resource);
             case Command.RemoveTable(var table) -> out.putByte(6).putInt(table);
+            case Command.IfTableIs pinned -> putPinned(out.putByte(38), pinned);
             case Command.LookAtTable(var name) -> out.putByte(36).putString(name);
-            case Command.ChangeTable(var name, var change, var nowMillis) -> {
-                TableCodec.putChange(out.putByte(8).putString(name), change);
-                out.putLong(nowMillis);
-            }
+            case Command.ChangeTable change -> putChange(out.putByte(8), change);
             case Command.CaptureTable capture -> putCapture(out, capture);
             case Command.TrimChanges(var table, var upTo) ->
                 ChangeCodec.putPosition(out.putByte(10).putInt(table), upTo);
@@ -156,6 +155,15 @@ public final class CommandCodec {
         }
     }
 
+    private static void putPinned(BinaryWriter out, Command.IfTableIs pinned) {
+        put(out.putString(pinned.name()).putString(pinned.id()), pinned.command());
+    }
+
+    private static void putChange(BinaryWriter out, Command.ChangeTable change) {
+        TableCodec.putChange(out.putString(change.name()), change.change());
+        out.putLong(change.nowMillis());
+    }
+
     private static void putReplacement(BinaryWriter out, Command.ReplaceTarget replace) {
         out.putString(replace.of().text());
         for (ScalableTarget target : Arrays.asList(replace.before(), replace.after())) {
@@ -198,7 +206,7 @@ public final class CommandCodec {
         long baseIndex = in.getVarint();
         long atMillis = in.getLong();
         int first = in.getByte();
-        Attempt attempt = first == Attempt.KIND ? Attempt.get(in) : null;
+        Attempt attempt = Attempt.get(first, in);
         Command command = get(attempt == null ? first : in.getByte(), in);
         in.expectEnd();
         return new Request(id, baseIndex, atMillis, attempt, command);
@@ -219,6 +227,7 @@ public final class CommandCodec {
             case 4 -> getDeclaration(in);
             case 5 -> new Command.BeginDeleteTable(in.getString(), in.getOptionalString());
             case 6 -> new Command.RemoveTable(in.getInt());
+            case 38 -> new Command.IfTableIs(in.getString(), in.getString(), get(in.getByte(), in));
             case 36 -> new Command.LookAtTable(in.getString());
             case 8 -> new Command.ChangeTable(in.getString(), TableCodec.getChange(in), in.getLong());
             case 9 -> getCapture(in, null);

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.region;
 
+import dev.tepui.storage.model.pool.Fence;
 import java.util.List;
 
 /** What a region asks of another one, because a client has asked for it. Asking again changes nothing. */
@@ -21,6 +22,19 @@ public sealed interface Demand {
 
     /** Delete the table with its items. */
     record Delete(String table) implements Demand {}
+
+    /** A demand with the fence of the client's attempt: it has no effect once the retry has reached the region. */
+    record Fenced(Demand demand, Fence fence) implements Demand {
+        @Override
+        public String table() {
+            return demand.table();
+        }
+    }
+
+    /** This demand with a fence, if there is one. */
+    default Demand fencedBy(Fence fenceOrNull) {
+        return fenceOrNull == null ? this : new Fenced(this, fenceOrNull);
+    }
 
     /**
      * The answer.

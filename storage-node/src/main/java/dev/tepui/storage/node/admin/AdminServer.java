@@ -3,6 +3,7 @@ package dev.tepui.storage.node.admin;
 import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.archive.objectstore.StoreCheck;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
@@ -10,6 +11,7 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.pool.VersionState;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.catalogue.Backups;
+import dev.tepui.storage.pool.catalogue.FencingTokens;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.load.MemberLoad;
 import dev.tepui.storage.pool.membership.Leadership;
@@ -66,6 +68,8 @@ import org.slf4j.LoggerFactory;
  * POST /v1/groups/{group}/split       has a group divided
  * PUT  /v1/time-to-live              says how expired items are deleted
  * PUT  /v1/quotas                     says how much may be taken of the pool
+ * POST /v1/fences                     issues the fencing token for a change
+ * POST /v1/fences/check               checks that an attempt of a client has not been superseded
  * POST /v1/drain                      hands leaderships over
  * </pre>
  *
@@ -142,6 +146,7 @@ public final class AdminServer {
     private final Parts parts;
     private final TableAdmin tableAdmin;
     private final BackupAdmin backupAdmin;
+    private final FenceAdmin fences;
     private final List<HttpServer> servers = new ArrayList<>();
     private boolean alone;
 
@@ -161,6 +166,7 @@ public final class AdminServer {
                         parts.isVectorMemoryLow())),
                 parts.definitions());
         this.backupAdmin = new BackupAdmin(parts.tables(), parts.groups(), parts.backups(), parts.region());
+        this.fences = new FenceAdmin(parts.tables(), new FencingTokens(parts.tables(), parts.groups()));
     }
 
     /**
@@ -277,20 +283,13 @@ public final class AdminServer {
                 return parts.leadership()
                         .drain(DRAIN_MILLIS)
                         .thenApply(ignored -> HttpAnswer.json(200, "{}".getBytes(StandardCharsets.UTF_8)));
-            case "PUT /v1/time-to-live":
-                return parts.membership().poolId().isEmpty()
-                        ? done(notFormed())
-                        : body(request).thenCompose(body -> tableAdmin.setSweeps(AdminJson.sweeps(body)));
-            case "PUT /v1/quotas":
-                return parts.membership().poolId().isEmpty()
-                        ? done(notFormed())
-                        : body(request).thenCompose(body -> tableAdmin.setQuotas(LimitsJson.quotas(body)));
-            case "PUT /v1/members":
-                return parts.membership().poolId().isEmpty()
-                        ? done(notFormed())
-                        : body(request).thenCompose(body -> place(AdminJson.members(body)));
-            case "GET /v1/tables":
-                return parts.membership().poolId().isEmpty() ? done(notFormed()) : tableAdmin.list();
+            case "PUT /v1/time-to-live",
+                    "PUT /v1/quotas",
+                    "PUT /v1/members",
+                    "GET /v1/tables",
+                    "POST /v1/fences",
+                    "POST /v1/fences/check":
+                return parts.membership().poolId().isEmpty() ? done(notFormed()) : ofPool(request, path);
             default:
                 break;
         }
@@ -308,6 +307,20 @@ public final class AdminServer {
         return ofBackups ? ofBackups(request, path) : ofTable(request, path);
     }
 
+    private CompletionStage<HttpAnswer> ofPool(HttpServerRequest request, String path) {
+        Attempt attempt = fences.attempt(request.headers(), path);
+        return switch (path) {
+            case "/v1/time-to-live" ->
+                body(request).thenCompose(body -> tableAdmin.changedBy(attempt).setSweeps(AdminJson.sweeps(body)));
+            case "/v1/quotas" ->
+                body(request).thenCompose(body -> tableAdmin.changedBy(attempt).setQuotas(LimitsJson.quotas(body)));
+            case "/v1/members" -> body(request).thenCompose(body -> place(AdminJson.members(body), attempt));
+            case "/v1/fences" -> body(request).thenCompose(body -> fences.issue());
+            case "/v1/fences/check" -> body(request).thenCompose(body -> fences.check(AdminJson.object(body)));
+            default -> tableAdmin.list();
+        };
+    }
+
     private CompletionStage<HttpAnswer> split(HttpServerRequest request, int group) {
         if (parts.version().get().current() < PoolVersion.SPLITS) {
             return done(HttpAnswer.error(409, "Conflict", "some members run a release that cannot divide groups"));
@@ -321,7 +334,10 @@ public final class AdminServer {
         return switch (request.method().name() + (id.isEmpty() ? "" : " one")) {
             case "GET" -> backupAdmin.list();
             case "POST" ->
-                body(request).thenCompose(body -> backupAdmin.post(BackupsJson.postBackup(AdminJson.object(body))));
+                body(request)
+                        .thenApply(body -> BackupsJson.postBackup(AdminJson.object(body)))
+                        .thenCompose(wanted -> backupAdmin.post(
+                                wanted, fences.attempt(request.headers(), BACKUPS + wanted.resource())));
             case "DELETE one" -> backupAdmin.delete(URLDecoder.decode(id, StandardCharsets.UTF_8));
             default -> done(HttpAnswer.error(405, "MethodNotAllowed", "no such method"));
         };
@@ -329,10 +345,11 @@ public final class AdminServer {
 
     private CompletionStage<HttpAnswer> ofTable(HttpServerRequest request, String path) {
         String name = URLDecoder.decode(path.substring(TABLES.length()), StandardCharsets.UTF_8);
+        TableAdmin admin = tableAdmin.changedBy(fences.attempt(request.headers(), TABLES + name));
         return switch (request.method().name()) {
-            case "GET" -> tableAdmin.get(name);
-            case "PUT" -> body(request).thenCompose(body -> tableAdmin.put(name, AdminJson.putTable(body)));
-            case "DELETE" -> tableAdmin.delete(name, request.getParam("resource"));
+            case "GET" -> admin.get(name);
+            case "PUT" -> body(request).thenCompose(body -> admin.put(name, AdminJson.putTable(body)));
+            case "DELETE" -> admin.delete(name, request.getParam("resource"));
             default -> done(HttpAnswer.error(405, "MethodNotAllowed", "no such method"));
         };
     }
@@ -372,11 +389,12 @@ public final class AdminServer {
                         parts.replicas().get()));
     }
 
-    private CompletionStage<HttpAnswer> place(AdminJson.PutMembers wanted) {
+    private CompletionStage<HttpAnswer> place(AdminJson.PutMembers wanted, Attempt attemptOrNull) {
         Placement present = parts.placement().get();
         MemberList members =
                 MemberList.parse(wanted.members(), present.members().raftPort());
         return parts.tables()
+                .changedBy(attemptOrNull)
                 .place(members, wanted.cells(), present.places().size())
                 .thenApply(reply -> reply instanceof Reply.Refused refused
                         ? HttpAnswer.error(409, "Conflict", refused.message())

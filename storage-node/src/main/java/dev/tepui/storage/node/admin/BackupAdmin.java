@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.admin;
 
 import dev.tepui.storage.model.catalogue.Backup;
+import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Refused.Kind;
 import dev.tepui.storage.model.table.Table;
@@ -42,13 +43,13 @@ final class BackupAdmin {
         });
     }
 
-    CompletionStage<HttpAnswer> post(BackupsJson.PostBackup wanted) {
+    CompletionStage<HttpAnswer> post(BackupsJson.PostBackup wanted, Attempt attemptOrNull) {
         return tables.latest().thenCompose(catalogue -> {
             Table table = catalogue.get(wanted.tableName());
             return table == null
                     ? CompletableFuture.completedFuture(HttpAnswer.of(
                             new Reply.Refused(Kind.TABLE_NOT_FOUND, "Table not found: " + wanted.tableName())))
-                    : backups.begin(table, wanted.name(), wanted.resource(), null)
+                    : backups.begin(table, wanted.name(), wanted.resource(), attemptOrNull)
                             .thenCompose(this::answer);
         });
     }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
@@ -29,6 +30,11 @@ final class TableAdmin {
         this.backups = backups;
         this.states = states;
         this.definitions = definitions;
+    }
+
+    /** The same for one change by the operator. */
+    TableAdmin changedBy(Attempt attemptOrNull) {
+        return new TableAdmin(tables.changedBy(attemptOrNull), backups, states, definitions);
     }
 
     CompletionStage<HttpAnswer> list() {
@@ -96,7 +102,10 @@ final class TableAdmin {
     }
 
     CompletionStage<HttpAnswer> setSweeps(SweepSettings sweeps) {
-        return tables.setSweeps(sweeps).thenApply(set -> HttpAnswer.json(200, AdminJson.sweeps(sweeps)));
+        return tables.setSweeps(sweeps)
+                .thenApply(reply -> reply instanceof Reply.Refused refused
+                        ? HttpAnswer.of(refused)
+                        : HttpAnswer.json(200, AdminJson.sweeps(sweeps)));
     }
 
     CompletionStage<HttpAnswer> setQuotas(Quotas quotas) {

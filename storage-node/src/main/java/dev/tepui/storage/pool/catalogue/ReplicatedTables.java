@@ -59,6 +59,9 @@ public final class ReplicatedTables implements Tables {
     /** What is to be scaled of a table that is declared; null when nothing is said about that. */
     private final SortedMap<ScalableDimension, Declared> scaling;
 
+    /** The only table that may be changed or deleted; null for any table of the given name. */
+    private final Table pinned;
+
     /** Null when there is always room. */
     private final VectorRoom room;
 
@@ -91,10 +94,15 @@ public final class ReplicatedTables implements Tables {
         this.attempt = null;
         this.scaling = null;
         this.room = null;
+        this.pinned = null;
     }
 
     private ReplicatedTables(
-            ReplicatedTables tables, Attempt attempt, SortedMap<ScalableDimension, Declared> scaling, VectorRoom room) {
+            ReplicatedTables tables,
+            Attempt attempt,
+            SortedMap<ScalableDimension, Declared> scaling,
+            VectorRoom room,
+            Table pinned) {
         this.groups = tables.groups;
         this.barrier = tables.barrier;
         this.follower = tables.follower;
@@ -103,21 +111,27 @@ public final class ReplicatedTables implements Tables {
         this.attempt = attempt;
         this.scaling = scaling;
         this.room = room;
+        this.pinned = pinned;
     }
 
     /** The same tables, without new indexes for which there is no room. */
     public ReplicatedTables within(VectorRoom wanted) {
-        return new ReplicatedTables(this, attempt, scaling, wanted);
+        return new ReplicatedTables(this, attempt, scaling, wanted, pinned);
     }
 
     @Override
     public Tables changedBy(Attempt attemptOrNull) {
-        return new ReplicatedTables(this, attemptOrNull, scaling, room);
+        return new ReplicatedTables(this, attemptOrNull, scaling, room, pinned);
+    }
+
+    @Override
+    public Tables pinnedTo(Table table) {
+        return new ReplicatedTables(this, attempt, scaling, room, table);
     }
 
     @Override
     public Tables scaledAs(SortedMap<ScalableDimension, Declared> wanted) {
-        return new ReplicatedTables(this, attempt, wanted, room);
+        return new ReplicatedTables(this, attempt, wanted, room, pinned);
     }
 
     @Override
@@ -126,7 +140,13 @@ public final class ReplicatedTables implements Tables {
             return Tables.super.seenBy(null, name);
         }
         return groups.write(Replica.CATALOGUE, new Command.LookAtTable(name), attemptOrNull)
-                .thenApply(reply -> reply instanceof Reply.TableIs(var table) ? table : null);
+                .thenApply(reply -> switch (reply) {
+                    case Reply.TableIs(var table) -> table;
+                    case Reply.Refused refused
+                    when refused.kind() == Reply.Refused.Kind.RESOURCE_IN_USE ->
+                        throw new Groups.UnavailableException(refused.message());
+                    default -> null;
+                });
     }
 
     @Override
@@ -263,20 +283,25 @@ public final class ReplicatedTables implements Tables {
     /** What a member of an older version cannot read is not written, since it would stop there. */
     private CompletionStage<Reply> write(Command command) {
         Reply.Refused refusal = UpgradeGate.refusal(command, current().poolVersion());
-        return refusal == null
-                ? groups.write(Replica.CATALOGUE, command, attempt)
-                : CompletableFuture.completedFuture(refusal);
+        if (refusal != null) {
+            return CompletableFuture.completedFuture(refusal);
+        }
+        boolean isPinned = pinned != null && current().poolVersion() >= PoolVersion.SAFEGUARDS;
+        return groups.write(
+                Replica.CATALOGUE,
+                isPinned ? new Command.IfTableIs(pinned.name(), pinned.id(), command) : command,
+                attempt);
     }
 
     @Override
     public CompletionStage<Reply> setSweeps(SweepSettings sweeps) {
-        return groups.write(Replica.CATALOGUE, new Command.SetSweeps(sweeps));
+        return write(new Command.SetSweeps(sweeps));
     }
 
     @Override
     public CompletionStage<Reply> setQuotas(Quotas quotas) {
         return current().poolVersion() >= PoolVersion.SPLITS
-                ? groups.write(Replica.CATALOGUE, new Command.SetQuotas(quotas))
+                ? write(new Command.SetQuotas(quotas))
                 : CompletableFuture.completedFuture(new Reply.Refused(
                         Reply.Refused.Kind.RESOURCE_IN_USE,
                         "There can be quotas when all members of the pool have been upgraded"));
@@ -284,11 +309,11 @@ public final class ReplicatedTables implements Tables {
 
     @Override
     public CompletionStage<Reply> place(MemberList members, int cells, int groupCount) {
-        return groups.write(Replica.CATALOGUE, new Command.PlacePool(members, cells, groupCount));
+        return write(new Command.PlacePool(members, cells, groupCount));
     }
 
     @Override
     public CompletionStage<Reply> delete(String name, String resource) {
-        return groups.write(Replica.CATALOGUE, new Command.BeginDeleteTable(name, resource), attempt);
+        return write(new Command.BeginDeleteTable(name, resource));
     }
 }

@@ -2,8 +2,10 @@ package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
@@ -38,12 +40,17 @@ public record ScalableTargets(Tables tables, Groups groups, PoolVersion poolVers
 
     /** Changes the target of a dimension; completes with what it has become, null when there is none any more. */
     public CompletionStage<ScalableTarget> change(ScalableDimension of, Change change) {
+        return change(of, change, null);
+    }
+
+    /** The same for a client's attempt, which has no effect once its retry has begun. */
+    public CompletionStage<ScalableTarget> change(ScalableDimension of, Change change, Fence fenceOrNull) {
         return obstacle() == null
-                ? change(of, change, TRIES)
+                ? change(of, change, fenceOrNull, TRIES)
                 : CompletableFuture.failedFuture(new Groups.UnavailableException(obstacle()));
     }
 
-    private CompletionStage<ScalableTarget> change(ScalableDimension of, Change change, int tries) {
+    private CompletionStage<ScalableTarget> change(ScalableDimension of, Change change, Fence fenceOrNull, int tries) {
         if (tries == 0) {
             return CompletableFuture.failedFuture(
                     new Groups.UnavailableException("others change the scalable target all the time: " + of.text()));
@@ -54,10 +61,13 @@ public record ScalableTargets(Tables tables, Groups groups, PoolVersion poolVers
             if (Objects.equals(before, after)) {
                 return CompletableFuture.completedFuture(after);
             }
-            return groups.write(Replica.CATALOGUE, new Command.ReplaceTarget(of, before, after))
+            return groups.write(
+                            Replica.CATALOGUE,
+                            new Command.ReplaceTarget(of, before, after),
+                            Attempt.fencedBy(fenceOrNull))
                     .thenCompose(reply -> reply instanceof Reply.Done
                             ? CompletableFuture.completedFuture(after)
-                            : change(of, change, tries - 1));
+                            : change(of, change, fenceOrNull, tries - 1));
         });
     }
 }

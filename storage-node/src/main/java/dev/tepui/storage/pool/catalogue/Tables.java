@@ -4,6 +4,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.ScalableDimension;
@@ -28,7 +29,8 @@ public interface Tables {
 
     /**
      * A table as it is now; null when there is none. A client that repeats its request sees it as the first time, so
-     * that what was possible then is not refused because it has been done.
+     * that what was possible then is not refused because it has been done. Fails as {@link #raise} does if the attempt
+     * has a fence.
      *
      * @param attemptOrNull null when repetitions cannot be recognised
      */
@@ -43,6 +45,23 @@ public interface Tables {
      * @param attemptOrNull null when repetitions cannot be recognised
      */
     default Tables changedBy(Attempt attemptOrNull) {
+        return this;
+    }
+
+    /**
+     * Raises a fence, so that earlier attempts have no effect from now on. Fails with
+     * {@code Groups.UnavailableException} when a later attempt has raised it already.
+     *
+     * @param fenceOrNull null does nothing
+     */
+    default CompletionStage<Void> raise(Fence fenceOrNull) {
+        return fenceOrNull == null
+                ? CompletableFuture.completedFuture(null)
+                : seenBy(Attempt.fencedBy(fenceOrNull), "").thenAccept(none -> {});
+    }
+
+    /** A view that rejects a change or deletion with NOT_FOUND if the table has been recreated since it was read. */
+    default Tables pinnedTo(Table table) {
         return this;
     }
 

@@ -37,12 +37,18 @@ public final class CatalogueProvisioning implements Provisioning {
 
     @Override
     public CompletionStage<Table> update(Table table, TableChange change, Attempt attemptOrNull) {
-        return tables.changedBy(attemptOrNull).change(table.name(), change).thenCompose(this::shown);
+        return tables.changedBy(attemptOrNull)
+                .pinnedTo(table)
+                .change(table.name(), change)
+                .thenCompose(this::shown);
     }
 
     @Override
     public CompletionStage<Table> delete(Table table, Attempt attemptOrNull) {
-        return tables.changedBy(attemptOrNull).delete(table.name(), null).thenCompose(this::shown);
+        return tables.changedBy(attemptOrNull)
+                .pinnedTo(table)
+                .delete(table.name(), null)
+                .thenCompose(this::shown);
     }
 
     /** The table in the reply, once this node's catalogue is at least as new, but without much patience. */

@@ -4,6 +4,8 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply.Refused.Kind;
+import dev.tepui.storage.model.pool.Fence;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScaledUnits;
 import dev.tepui.storage.model.scaling.Units;
@@ -58,7 +60,7 @@ public final class OperatorProvisioning implements Provisioning {
             if (present != null && present.status() != Table.Status.DELETING) {
                 throw new RefusedException(Kind.RESOURCE_IN_USE, "Table already exists: " + name);
             }
-            return call(HttpMethod.POST, TABLES, Buffer.buffer(createTableJson), attemptOrNull)
+            return call(HttpMethod.POST, TABLES, Buffer.buffer(createTableJson), headers(null, attemptOrNull))
                     .thenCompose(answer -> {
                         if (answer.status() / 100 != 2) {
                             throw refusal(answer, "Table already exists: " + name);
@@ -100,16 +102,15 @@ public final class OperatorProvisioning implements Provisioning {
             if (refusal != null) {
                 throw new RefusedException(refusal.kind(), refusal.message());
             }
-            return askFor(table, change);
+            return askFor(table, change, attemptOrNull);
         });
     }
 
-    private CompletionStage<Table> askFor(Table table, TableChange change) {
+    private CompletionStage<Table> askFor(Table table, TableChange change, Attempt attemptOrNull) {
         JsonText body = new JsonText();
         TableChangeJson.write(body, change, table.definition());
         String name = table.name();
-        // To ask for the same change again changes nothing, so the operator need not know attempts.
-        return call(HttpMethod.PATCH, pathOf(name), Buffer.buffer(body.toBytes()), null)
+        return call(HttpMethod.PATCH, pathOf(name), Buffer.buffer(body.toBytes()), headers(table, attemptOrNull))
                 .thenCompose(answer -> {
                     if (answer.status() / 100 != 2) {
                         throw answer.status() == 404
@@ -129,13 +130,16 @@ public final class OperatorProvisioning implements Provisioning {
 
     /** The resource says what they are then. Who applies that part of it is refused nothing: he has his say. */
     @Override
-    public CompletionStage<Void> keepUnits(Table table, String indexOrNull) {
+    public CompletionStage<Void> keepUnits(Table table, String indexOrNull, Fence fenceOrNull) {
         long reads = ScaledUnits.now(table.definition(), new ScalableDimension(table.name(), indexOrNull, Units.READ));
         long writes =
                 ScaledUnits.now(table.definition(), new ScalableDimension(table.name(), indexOrNull, Units.WRITE));
         return reads == 0
                 ? CompletableFuture.completedFuture(null)
-                : update(table, TableChange.ofUnits(indexOrNull, new Throughput(reads, writes)), null)
+                : update(
+                                table,
+                                TableChange.ofUnits(indexOrNull, new Throughput(reads, writes)),
+                                Attempt.fencedBy(fenceOrNull))
                         .handle((changed, refusal) -> null);
     }
 
@@ -157,14 +161,15 @@ public final class OperatorProvisioning implements Provisioning {
             if (isGoing.test(catalogue.get(name))) {
                 return CompletableFuture.completedFuture(table);
             }
-            return call(HttpMethod.DELETE, pathOf(name), Buffer.buffer(), null).thenCompose(answer -> {
-                if (answer.status() / 100 != 2) {
-                    throw answer.status() == 404
-                            ? notFound(name)
-                            : refusal(answer, "The table cannot be deleted: " + name);
-                }
-                return shown(name, isGoing, table).thenApply(ignored -> table);
-            });
+            return call(HttpMethod.DELETE, pathOf(name), Buffer.buffer(), headers(table, attemptOrNull))
+                    .thenCompose(answer -> {
+                        if (answer.status() / 100 != 2) {
+                            throw answer.status() == 404
+                                    ? notFound(name)
+                                    : refusal(answer, "The table cannot be deleted: " + name);
+                        }
+                        return shown(name, isGoing, table).thenApply(ignored -> table);
+                    });
         });
     }
 
@@ -194,12 +199,24 @@ public final class OperatorProvisioning implements Provisioning {
         }
     }
 
-    private CompletionStage<Answer> call(HttpMethod method, String path, Buffer body, Attempt attemptOrNull) {
+    private CompletionStage<Answer> call(HttpMethod method, String path, Buffer body, MultiMap headers) {
+        return operator.call(method, path, headers, body, CALL_MILLIS);
+    }
+
+    /** The operator has the pool check the fence and the table's identifier before it writes the resource. */
+    private MultiMap headers(Table tableOrNull, Attempt attemptOrNull) {
         MultiMap headers = MultiMap.caseInsensitiveMultiMap();
         if (attemptOrNull != null) {
             headers.add("Tepui-Attempt", attemptOrNull.request() + "/" + attemptOrNull.number());
         }
-        return operator.call(method, path, headers, body, CALL_MILLIS);
+        Fence fence = Attempt.fenceOf(attemptOrNull);
+        if (fence != null) {
+            headers.add("Tepui-Fence", fence.text());
+        }
+        if (tableOrNull != null && tables.current().poolVersion() >= PoolVersion.SAFEGUARDS) {
+            headers.add("Tepui-Table-Id", tableOrNull.id());
+        }
+        return headers;
     }
 
     private static RuntimeException refusal(Answer answer, String otherwise) {

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.provisioning;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -16,7 +17,8 @@ import java.util.concurrent.CompletionStage;
  * answer is no, with another exception when nobody answered.
  *
  * <p>The last parameter is the client's attempt, so that a repetition gets the answer to the first; null when
- * repetitions cannot be recognised.
+ * repetitions cannot be recognised. An attempt with a fence has no effect once its retry has begun. No update or
+ * deletion reaches a table that was recreated under the same name.
  */
 public interface Provisioning {
     /** Creates a table. {@code createTableJson} is the request as it came. */
@@ -38,7 +40,7 @@ public interface Provisioning {
      * Has the provisioned units of a table, or of an index of it, stay as they are when nobody scales them any more,
      * whatever they began with. Completes also when that is not possible.
      */
-    default CompletionStage<Void> keepUnits(Table table, String indexOrNull) {
+    default CompletionStage<Void> keepUnits(Table table, String indexOrNull, Fence fenceOrNull) {
         return CompletableFuture.completedFuture(null);
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.region;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.region.Greeting;
 import dev.tepui.storage.model.region.Greeting.Link;
@@ -144,7 +145,17 @@ final class RegionJson {
 
     static byte[] write(Demand demand) {
         JsonText out = new JsonText().beginObject();
+        writeMembers(out, demand);
+        return out.endObject().endObject().toBytes();
+    }
+
+    /** Leaves the object of the demand open. Older releases ignore the fence beside it. */
+    private static void writeMembers(JsonText out, Demand demand) {
         switch (demand) {
+            case Demand.Fenced(var fenced, var fence) -> {
+                out.member("fence", fence.text());
+                writeMembers(out, fenced);
+            }
             case Demand.Create(var table, var definition, var regions, var sourceId) -> {
                 out.name("create")
                         .beginObject()
@@ -164,23 +175,26 @@ final class RegionJson {
                         .member("joins", joins);
             case Demand.Delete(var table) -> out.name("delete").beginObject().member(TABLE, table);
         }
-        return out.endObject().endObject().toBytes();
     }
 
     static Demand demand(Buffer body) {
-        return read(body, json -> {
-            if (json.getJsonObject("create") instanceof JsonObject create) {
-                return new Demand.Create(
-                        text(create, TABLE), text(create, DEFINITION), texts(create, REGIONS), text(create, SOURCE));
-            }
-            if (json.getJsonObject(NAME) instanceof JsonObject name) {
-                return new Demand.Name(text(name, TABLE), text(name, REGION), name.getBoolean("joins", false));
-            }
-            if (json.getJsonObject("delete") instanceof JsonObject delete) {
-                return new Demand.Delete(text(delete, TABLE));
-            }
-            throw new IllegalArgumentException("this release does not know what is asked: " + json.fieldNames());
-        });
+        return read(
+                body,
+                json -> demand(json).fencedBy(json.containsKey("fence") ? Fence.parse(text(json, "fence")) : null));
+    }
+
+    private static Demand demand(JsonObject json) {
+        if (json.getJsonObject("create") instanceof JsonObject create) {
+            return new Demand.Create(
+                    text(create, TABLE), text(create, DEFINITION), texts(create, REGIONS), text(create, SOURCE));
+        }
+        if (json.getJsonObject(NAME) instanceof JsonObject name) {
+            return new Demand.Name(text(name, TABLE), text(name, REGION), name.getBoolean("joins", false));
+        }
+        if (json.getJsonObject("delete") instanceof JsonObject delete) {
+            return new Demand.Delete(text(delete, TABLE));
+        }
+        throw new IllegalArgumentException("this release does not know what is asked: " + json.fieldNames());
     }
 
     static byte[] write(Demand.Outcome outcome) {

@@ -63,6 +63,7 @@ class ReplicaUpdatesTest {
         public CompletionStage<Demand.Outcome> ask(String region, Demand demand) {
             asked.add(region + " "
                     + switch (demand) {
+                        case Demand.Fenced fenced -> "fenced " + fenced.demand();
                         case Demand.Create create -> "create " + create.regions();
                         case Demand.Name name -> (name.joins() ? "name " : "forget ") + name.region();
                         case Demand.Delete ignored -> "delete";

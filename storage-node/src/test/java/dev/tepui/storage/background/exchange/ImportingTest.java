@@ -66,8 +66,8 @@ class ImportingTest {
         // Only these jobs end jobs.
         pool.stopBackups(true);
         stores = new DirectoryStores(directory, "backups");
-        Importing importing = new Importing(
-                new Importing.Parts(pool, time, pool, stores, new ImportedTable(pool, pool, "us-east-1"), () -> MODEL));
+        Importing importing = new Importing(new Importing.Parts(
+                pool, time, pool, stores, new ImportedTable(pool, pool, pool, "us-east-1"), () -> MODEL));
         jobs = new Jobs(
                 new Jobs.Parts(pool, pool::current, group -> true, pool::nowMillis, time),
                 Map.of(Job.Import.class, importing));

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.table.Table;
 import java.util.List;
@@ -77,6 +78,22 @@ class RegionAnswersTest {
         assertThat(table().definition().replicas()).containsExactly(EAST);
         assertThat(ask(EAST, new Demand.Name("others", EUROPE, false))).isEqualTo(DONE);
         assertThat(ask(EAST, new Demand.Name("others", EUROPE, true)).refusal()).isNotNull();
+    }
+
+    @Test
+    void shouldNotDeleteARecreatedReplicaForALateAttempt() {
+        ask(EAST, CREATE);
+        pools.pass(40_000);
+        Demand delete = new Demand.Delete("orders");
+        assertThat(ask(EAST, delete.fencedBy(Fence.of("a request", 2)))).isEqualTo(DONE);
+        pools.region(WEST).pool().remove("orders");
+        ask(EAST, CREATE);
+
+        assertThat(pools.region(EAST)
+                        .ask(WEST, delete.fencedBy(Fence.of("a request", 1)))
+                        .toCompletableFuture())
+                .isCompletedExceptionally();
+        assertThat(table().status()).isNotEqualTo(Table.Status.DELETING);
     }
 
     @Test

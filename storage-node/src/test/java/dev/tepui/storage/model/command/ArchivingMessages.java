@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.AttributeList;
 import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.pool.Fence;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,6 +34,18 @@ final class ArchivingMessages {
         all.put(
                 "request-keep-attribute-list",
                 request(new Command.KeepAttributeList(new AttributeList(List.of("state", "é漢😀")), 1 << 24)));
+        UUID client = new UUID(1, 2);
+        all.put(
+                "request-fenced",
+                new Request(
+                        client,
+                        300,
+                        1,
+                        new Attempt(client, 2, new Fence(new UUID(3, 4), 300)),
+                        new Command.LookAtTable("orders")));
+        all.put(
+                "request-if-table-is",
+                request(new Command.IfTableIs("orders", "an-id", new Command.BeginDeleteTable("orders", null))));
         all.put("request-mark-time", request(new Command.MarkTime(MILLIS)));
         all.put("request-note-archived", request(new Command.NoteArchived(List.of(progress))));
         List<ArchiveGap> gaps =

@@ -104,7 +104,7 @@ class BackupAdminTest {
 
     private CompletionStage<HttpAnswer> post() throws IOException {
         JsonObject body = new JsonObject(read("post-backup.json")).put("tableName", "sales");
-        return admin.post(BackupsJson.postBackup(body));
+        return admin.post(BackupsJson.postBackup(body), null);
     }
 
     private HttpAnswer putRestored() throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.Units;
@@ -67,6 +68,7 @@ class OperatorProvisioningTest {
     private volatile String answer = "{}";
     private volatile String seen = "";
     private volatile String attempt;
+    private volatile String fence;
     private Runnable effect = () -> {};
     private HttpServer operator;
     private OperatorConnection connection;
@@ -79,6 +81,7 @@ class OperatorProvisioningTest {
                     seen = request.method() + " " + request.path() + " " + request.getHeader("Authorization") + " "
                             + body.toString(StandardCharsets.UTF_8);
                     attempt = request.getHeader("Tepui-Attempt");
+                    fence = request.getHeader("Tepui-Fence");
                     effect.run();
                     request.response().setStatusCode(status).end(answer);
                 }))
@@ -160,6 +163,17 @@ class OperatorProvisioningTest {
         await(provisioning.create(ORDERS, new byte[0], new Attempt(request, 3)));
 
         assertThat(attempt).isEqualTo("00000000-0000-0001-0000-000000000002/3");
+    }
+
+    @Test
+    void shouldSendTheFenceWithUpdatesAndDeletions() {
+        tables.declare(TAGGED, "uid");
+        Table table = tables.current().get("orders");
+
+        await(provisioning.update(table, CHANGE, Attempt.fencedBy(Fence.of("update", 3))));
+        assertThat(fence).isEqualTo(Fence.of("update", 3).text());
+        await(provisioning.delete(table, Attempt.fencedBy(Fence.of("delete", 1))));
+        assertThat(fence).isEqualTo(Fence.of("delete", 1).text());
     }
 
     @Test
@@ -253,12 +267,12 @@ class OperatorProvisioningTest {
         Table table = tables.current().get("orders");
         status = 200;
 
-        await(provisioning.keepUnits(table, null));
+        await(provisioning.keepUnits(table, null, null));
         assertThat(seen).startsWith("PATCH").contains("\"ReadCapacityUnits\":5,\"WriteCapacityUnits\":6");
 
         // Somebody applies them: that is no failure.
         status = 409;
-        await(provisioning.keepUnits(table, null));
+        await(provisioning.keepUnits(table, null, null));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.region;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.region.Demand;
 import dev.tepui.storage.model.region.Greeting;
 import dev.tepui.storage.model.region.Greeting.Link;
@@ -70,6 +71,20 @@ class RegionJsonTest {
             assertThat(new JsonObject(Buffer.buffer(RegionJson.write(DEMANDS.get(i)))))
                     .isEqualTo(demand);
             assertThat(RegionJson.demand(demand.toBuffer())).isEqualTo(DEMANDS.get(i));
+        }
+    }
+
+    @Test
+    void shouldSendAFenceBesideTheDemand() {
+        Fence fence = Fence.of("a request", 2);
+        for (Demand demand : DEMANDS) {
+            JsonObject sent = new JsonObject(Buffer.buffer(RegionJson.write(demand.fencedBy(fence))));
+
+            assertThat(RegionJson.demand(sent.toBuffer())).isEqualTo(new Demand.Fenced(demand, fence));
+            sent.remove("fence");
+            assertThat(RegionJson.demand(sent.toBuffer()))
+                    .as("as older releases read it")
+                    .isEqualTo(demand);
         }
     }
 

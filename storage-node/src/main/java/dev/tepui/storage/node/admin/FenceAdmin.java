@@ -1,0 +1,78 @@
+package dev.tepui.storage.node.admin;
+
+import dev.tepui.storage.model.command.Attempt;
+import dev.tepui.storage.model.pool.Fence;
+import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.catalogue.FencingTokens;
+import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.wire.json.JsonText;
+import io.vertx.core.MultiMap;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Fences over the admin API. They keep late calls of the operator, and late calls to it, from having an effect. */
+record FenceAdmin(Tables tables, FencingTokens tokens) {
+    private static final String TOKEN_HEADER = "Tepui-Fencing-Token";
+
+    /** Issues the token for one change. Responds with 404, as older releases do, while the pool has no fences. */
+    CompletionStage<HttpAnswer> issue() {
+        return tables.latest()
+                .thenCompose(caughtUp -> tokens.areAvailable()
+                        ? tokens.next().thenApply(FenceAdmin::issued)
+                        : CompletableFuture.completedFuture(HttpAnswer.error(
+                                404, "NotFound", "fences require that all members have been upgraded")));
+    }
+
+    private static HttpAnswer issued(long token) {
+        return HttpAnswer.json(
+                200,
+                new JsonText().beginObject().member("token", token).endObject().toBytes());
+    }
+
+    /** Identifies the table that has a name now. Fails if the body has a fence that a later attempt has raised. */
+    CompletionStage<HttpAnswer> check(JsonObject body) {
+        String name = AdminJson.string(body, "tableName");
+        Fence fence = body.containsKey("fence") ? Fence.parse(AdminJson.string(body, "fence")) : null;
+        // Only a pool that has fences hands one to the operator, but this member may not have learnt that yet.
+        return tables.latest()
+                .thenCompose(caughtUp -> tables.seenBy(tokens.areAvailable() ? Attempt.fencedBy(fence) : null, name))
+                .thenApply(table -> table == null
+                        ? HttpAnswer.error(404, "NotFound", "Table not found: " + name)
+                        : HttpAnswer.json(200, identity(table)));
+    }
+
+    private static byte[] identity(Table table) {
+        return new JsonText()
+                .beginObject()
+                .member("name", table.name())
+                .member("id", table.id())
+                .member("status", table.status().shown())
+                .member("resource", table.resource())
+                .endObject()
+                .toBytes();
+    }
+
+    /**
+     * The attempt of a change by the operator; null when the request has no token. The operator may send one change to
+     * several members: the copies have the same token and are applied once.
+     *
+     * @param subject what is changed; a change with a higher token supersedes this one
+     */
+    Attempt attempt(MultiMap headers, String subject) {
+        String token = headers.get(TOKEN_HEADER);
+        if (token == null) {
+            return null;
+        }
+        if (!tokens.areAvailable()) {
+            throw new Groups.UnavailableException("this member has not learnt the pool's version yet");
+        }
+        Fence fence = Fence.of(subject, Long.parseLong(token));
+        UUID change = UUID.nameUUIDFromBytes(fence.text().getBytes(StandardCharsets.UTF_8));
+        return new Attempt(change, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), fence);
+    }
+}
