@@ -3,6 +3,7 @@ package dev.tepui.storage.task;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -86,12 +87,18 @@ public final class TaskMonitor {
 
     /** Performs one blocking run and records its outcome. Never throws a RuntimeException. */
     public void run(Runnable work) {
-        tryBegin(MAIN);
+        run(MAIN, work, failure -> {});
+    }
+
+    /** Performs one blocking run of a subtask, records its outcome, and passes a failure to {@code onFailure}. */
+    public void run(String subject, Runnable work, Consumer<RuntimeException> onFailure) {
+        tryBegin(subject);
         try {
             work.run();
-            end(MAIN, null);
+            end(subject, null);
         } catch (RuntimeException failure) {
-            end(MAIN, failure);
+            end(subject, failure);
+            onFailure.accept(failure);
         }
     }
 

@@ -1,20 +1,18 @@
 package dev.tepui.storage.background.archiving;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Copies tables to the object store, in the groups whose leaders are on this node. */
 public final class Archiving {
-    private static final Logger LOG = LoggerFactory.getLogger(Archiving.class);
     private static final long PERIOD_MILLIS = 100;
 
     private final ArchivingParts parts;
     private final Map<Integer, GroupArchiving> groups = new ConcurrentHashMap<>();
-    private volatile boolean closed;
+    private final PeriodicTask task;
 
     // What was looked at last; of the scheduler's thread.
     private Catalogue catalogue;
@@ -23,31 +21,24 @@ public final class Archiving {
     /** Creates the worker; {@link #start} sets it going. */
     public Archiving(ArchivingParts parts) {
         this.parts = parts;
+        this.task = PeriodicTask.of("archiving", PERIOD_MILLIS, parts.scheduler(), this::round)
+                .withLongRuns();
     }
 
     /** Copies from now on. */
     public void start() {
-        parts.scheduler().schedule(this::tick, PERIOD_MILLIS);
+        task.start();
     }
 
     /** Begins no round any more. */
     public void close() {
-        closed = true;
+        task.close();
         groups.values().forEach(GroupArchiving::close);
     }
 
-    private void tick() {
-        if (closed) {
-            return;
-        }
-        try {
-            if (parts.isReady()) {
-                look();
-            }
-        } catch (RuntimeException failure) {
-            LOG.warn("cannot look for tables to copy", failure);
-        } finally {
-            parts.scheduler().schedule(this::tick, PERIOD_MILLIS);
+    private void round() {
+        if (parts.isReady()) {
+            look();
         }
     }
 
@@ -61,7 +52,7 @@ public final class Archiving {
         }
         for (int group = 0; group < parts.groups().count(); group++) {
             if (parts.leads().test(group)) {
-                groups.computeIfAbsent(group, led -> new GroupArchiving(parts, led))
+                groups.computeIfAbsent(group, led -> new GroupArchiving(parts, led, task.monitor()))
                         .look(archived);
             } else if (groups.get(group) != null) {
                 groups.remove(group).close();

@@ -20,7 +20,6 @@ final class Failures {
     private final GroupReader group;
     private volatile long untilMillis = Long.MIN_VALUE;
     private long pauseMillis = RETRY_MIN_MILLIS;
-    private String logged;
 
     /** What the group knows, by table and capture. */
     private final Map<String, String> told = new HashMap<>();
@@ -38,7 +37,6 @@ final class Failures {
     /** All is well again. */
     void end() {
         pauseMillis = RETRY_MIN_MILLIS;
-        logged = null;
         told.clear();
         untilMillis = Long.MIN_VALUE;
     }
@@ -50,7 +48,7 @@ final class Failures {
     }
 
     /**
-     * Says why a table could not be copied, once for each reason.
+     * Reports why a table could not be copied, in the metrics and in its status.
      *
      * @param others that are not copied either when the object store is the reason
      */
@@ -59,15 +57,6 @@ final class Failures {
         ObjectStoreException ofStore = failure instanceof ObjectStoreException known ? known : null;
         String reason = ofStore == null ? failure.toString() : failure.getMessage();
         parts.observer().failed(failed.table().name(), ofStore == null ? null : ofStore.kind());
-        if (!reason.equals(logged)) {
-            logged = reason;
-            LOG.info(
-                    "archive will be tried again table={} archive={} group={} reason={}",
-                    failed.table().name(),
-                    failed.archive(),
-                    group.group(),
-                    reason);
-        }
         if (ofStore != null) {
             tell(failed, reason);
             others.forEach(other -> tell(other, reason));

@@ -4,6 +4,7 @@ import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.task.TaskMonitor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,7 @@ final class GroupArchiving {
     private final GroupReader group;
     private final Horizon horizon = new Horizon(GroupReader.PREPARED_MAX);
     private final Failures failures;
+    private final TaskMonitor monitor;
     private final AtomicBoolean underWay = new AtomicBoolean();
     private volatile List<ArchivedTable> known = List.of();
     private volatile List<TableArchiving> tables = List.of();
@@ -31,8 +33,9 @@ final class GroupArchiving {
     private int looks;
     private TableArchiving current;
 
-    GroupArchiving(ArchivingParts parts, int group) {
+    GroupArchiving(ArchivingParts parts, int group, TaskMonitor monitor) {
         this.parts = parts;
+        this.monitor = monitor;
         this.group = new GroupReader(parts.groups(), parts.threads(), group);
         this.failures = new Failures(parts, this.group);
     }
@@ -44,9 +47,7 @@ final class GroupArchiving {
         if (!closed && due && !failures.isPausing() && underWay.compareAndSet(false, true)) {
             parts.threads().execute(ArchiveThreads.Lane.CHANGES, () -> {
                 try {
-                    round(archived);
-                } catch (RuntimeException failure) {
-                    failed(failure);
+                    monitor.run("step=changes group=" + group.group(), () -> round(archived), this::failed);
                 } finally {
                     underWay.set(false);
                 }
@@ -119,7 +120,7 @@ final class GroupArchiving {
                         .filter(table -> table.archived().isSameAs(wanted))
                         .findFirst()
                         .map(table -> table.update(wanted))
-                        .orElseGet(() -> new TableArchiving(parts, group, wanted)))
+                        .orElseGet(() -> new TableArchiving(parts, group, wanted, monitor)))
                 .toList();
         before.stream().filter(table -> !after.contains(table)).forEach(TableArchiving::close);
         tables = after;

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.archiving;
 
+import dev.tepui.storage.task.OperationalException;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class OwnThreads implements ArchiveThreads {
             return stage.toCompletableFuture().get();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("the node stops", stopping);
+            throw new OperationalException("the node stops", stopping);
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof RuntimeException cause) {
                 throw cause;

@@ -6,15 +6,12 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.ContinuousBackups;
 import dev.tepui.storage.model.table.Table;
 import java.util.OptionalLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes from a group's part of a table's continuous archive what is older than the table can be restored to. The
  * newest full copy that is older stays, and all that follows it.
  */
 final class Retention {
-    private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
     private static final long PERIOD_MILLIS = 86_400_000;
 
     private static final long RETRY_MILLIS = 20_000;
@@ -47,23 +44,22 @@ final class Retention {
 
     /** Removes what is too old; blocks. */
     void run(ArchivedTable archived) {
-        try {
-            OptionalLong now = parts.catalogue().millis().get();
-            // What refers to a recovery point now cannot refer to an older one later.
-            Catalogue catalogue = parts.latest();
-            Table table = catalogue.get(archived.table().name());
-            if (now.isPresent() && table != null && archived.isSameAs(continuous(table))) {
-                GroupLayout layout = parts.layout(catalogue);
-                long read = References.firstMomentRead(catalogue, parts.archive(table, archived.archive(), layout));
-                long earliest = table.continuousBackups().earliestMillis(now.getAsLong());
-                writer.delete(writer.obsolete(layout, Math.min(read, earliest - MARGIN_MILLIS)));
-            }
 
-        } catch (RuntimeException failure) {
-            // Once more in a while: clients wait for none of it.
-            dueMillis = parts.scheduler().nowMillis() + RETRY_MILLIS;
-            LOG.info("old files stay table={} reason={}", archived.table().name(), failure.toString());
+        OptionalLong now = parts.catalogue().millis().get();
+        // What refers to a recovery point now cannot refer to an older one later.
+        Catalogue catalogue = parts.latest();
+        Table table = catalogue.get(archived.table().name());
+        if (now.isPresent() && table != null && archived.isSameAs(continuous(table))) {
+            GroupLayout layout = parts.layout(catalogue);
+            long read = References.firstMomentRead(catalogue, parts.archive(table, archived.archive(), layout));
+            long earliest = table.continuousBackups().earliestMillis(now.getAsLong());
+            writer.delete(writer.obsolete(layout, Math.min(read, earliest - MARGIN_MILLIS)));
         }
+    }
+
+    /** Makes the next run due soon, after a failure. */
+    void retrySoon() {
+        dueMillis = parts.scheduler().nowMillis() + RETRY_MILLIS;
     }
 
     private static ArchivedTable continuous(Table table) {

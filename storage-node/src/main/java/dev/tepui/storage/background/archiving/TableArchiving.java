@@ -8,9 +8,11 @@ import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.task.TaskMonitor;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * One archive of a table in one group, on the node that leads the group. How far it is, the group itself keeps: whoever
@@ -39,6 +41,7 @@ final class TableArchiving {
     private final AtomicInteger copies = new AtomicInteger();
 
     private final AtomicInteger objectsSinceCopy = new AtomicInteger();
+    private final TaskMonitor monitor;
     private final Failures failures;
     private final Failures checkFailures;
     private final Retention retention;
@@ -54,8 +57,9 @@ final class TableArchiving {
     private volatile long dueAtMillis;
 
     /** Asks nobody yet. */
-    TableArchiving(ArchivingParts parts, GroupReader group, ArchivedTable archived) {
+    TableArchiving(ArchivingParts parts, GroupReader group, ArchivedTable archived, TaskMonitor monitor) {
         this.parts = parts;
+        this.monitor = monitor;
         this.group = group;
         this.archived = archived;
         this.writer = new ArchiveWriter(
@@ -140,11 +144,20 @@ final class TableArchiving {
         }
         // Nothing is old before there is a full copy.
         if (archived.isContinuous() && first > 0 && retention.isDue(archived.table())) {
-            parts.threads().execute(Lane.REMOVALS, () -> retention.run(archived));
+            parts.threads()
+                    .execute(
+                            Lane.REMOVALS,
+                            () -> run("retention", () -> retention.run(archived), failure -> retention.retrySoon()));
         }
         dueAtMillis = changes.complete() ? now + pauseMillis(after, before.gaps()) : now;
         if (archived.isContinuous() && before.firstMillis() > 0 && gaps.tryBegin(archived)) {
-            parts.threads().execute(Lane.REMOVALS, this::detectGaps);
+            parts.threads()
+                    .execute(
+                            Lane.REMOVALS,
+                            () -> run(
+                                    "gap-detection",
+                                    this::detectGaps,
+                                    failure -> checkFailures.note(archived, failure, List.of())));
         }
         if (copies.get() != copiesBefore) {
             // One has ended during this round, and nobody would look again for a while.
@@ -187,28 +200,32 @@ final class TableArchiving {
                 > Math.max(itemBytes, parts.pace().changesMinBytes());
     }
 
+    private void run(String step, Runnable work, Consumer<RuntimeException> onFailure) {
+        String subject = "step=" + step + " table=" + archived.table().name() + " archive=" + archived.archive()
+                + " group=" + group.group();
+        monitor.run(subject, work, failure -> {
+            if (!closed) {
+                onFailure.accept(failure);
+            }
+        });
+    }
+
     private void detectGaps() {
         int copiesBefore = copies.get();
-        try {
-            ArchiveInspection found = gaps.run(archived);
-            if (found == null) {
-                return;
-            }
-            checkFailures.end();
-            hasOpenGap = found.gaps().stream().anyMatch(ArchiveGap::isOpen);
-            if (copies.get() == copiesBefore) {
-                objectsSinceCopy.set(found.changeFiles().orElse(UNREADABLE));
-            } else if (hasOpenGap) {
-                // The listing may be older than the copy.
-                gaps.expedite();
-            }
-            if (found.changeFiles().isEmpty() || !found.gaps().isEmpty()) {
-                dueAtMillis = 0;
-            }
-        } catch (RuntimeException failure) {
-            if (!closed) {
-                checkFailures.note(archived, failure, List.of());
-            }
+        ArchiveInspection found = gaps.run(archived);
+        if (found == null) {
+            return;
+        }
+        checkFailures.end();
+        hasOpenGap = found.gaps().stream().anyMatch(ArchiveGap::isOpen);
+        if (copies.get() == copiesBefore) {
+            objectsSinceCopy.set(found.changeFiles().orElse(UNREADABLE));
+        } else if (hasOpenGap) {
+            // The listing may be older than the copy.
+            gaps.expedite();
+        }
+        if (found.changeFiles().isEmpty() || !found.gaps().isEmpty()) {
+            dueAtMillis = 0;
         }
     }
 
@@ -224,26 +241,26 @@ final class TableArchiving {
     }
 
     private void copyItemsNow() {
-        int objects = objectsSinceCopy.get();
         try {
-            ItemCopying.Done done = new ItemCopying(parts, group, archived.table(), writer).run(() -> !closed);
-            if (done != null) {
-                copied = done;
-                copiedAtMillis = parts.scheduler().nowMillis();
-                objectsSinceCopy.addAndGet(-objects);
-                if (hasOpenGap) {
-                    gaps.expedite();
-                }
-                failures.end();
-            }
-        } catch (RuntimeException failure) {
-            if (!closed) {
-                failures.note(archived, failure, List.of());
-            }
+            run("full-copy", this::writeFullCopy, failure -> failures.note(archived, failure, List.of()));
         } finally {
             copying.set(false);
             copies.incrementAndGet();
             dueAtMillis = 0;
+        }
+    }
+
+    private void writeFullCopy() {
+        int objects = objectsSinceCopy.get();
+        ItemCopying.Done done = new ItemCopying(parts, group, archived.table(), writer).run(() -> !closed);
+        if (done != null) {
+            copied = done;
+            copiedAtMillis = parts.scheduler().nowMillis();
+            objectsSinceCopy.addAndGet(-objects);
+            if (hasOpenGap) {
+                gaps.expedite();
+            }
+            failures.end();
         }
     }
 }

@@ -69,7 +69,7 @@ public final class TableWork {
             return;
         }
         for (TableStep step : steps) {
-            if (step.isNeeded(table) && task.runningSubtasks() < TABLES_MAX) {
+            if (step.isNeeded(table) && task.monitor().runningSubtasks() < TABLES_MAX) {
                 task.fork("table=" + table.name(), () -> take(step, table));
             }
         }

@@ -107,9 +107,9 @@ public final class PeriodicTask {
         return succeeded;
     }
 
-    /** The number of subtasks in progress. */
-    public long runningSubtasks() {
-        return monitor.runningSubtasks();
+    /** The monitor, for subtasks that run on other threads. */
+    public TaskMonitor monitor() {
+        return monitor;
     }
 
     private void run() {

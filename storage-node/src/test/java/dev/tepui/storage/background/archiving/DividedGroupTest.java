@@ -27,6 +27,7 @@ import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.storage.task.TaskMonitor;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -92,7 +93,7 @@ class DividedGroupTest {
     /** Whoever does not know the new group would look for its changes in the old one. */
     @Test
     void shouldPromiseNoLaterMomentBeforeTheNewGroupIsKnown() {
-        GroupArchiving archiving = new GroupArchiving(world.parts(), GROUP);
+        GroupArchiving archiving = new GroupArchiving(world.parts(), GROUP, new TaskMonitor("archiving", 0));
         long before = lastMomentAfterARound(archiving);
         GroupLayout.Split split = world.groups.divide(GROUP, middle);
         long meanwhile = lastMomentAfterARound(archiving);
@@ -164,7 +165,7 @@ class DividedGroupTest {
         world.beginBackup(table, "one");
         Table archived = world.settle(world.catalogue().get(table.name()));
         List<GroupArchiving> groups = IntStream.range(0, world.calm.count())
-                .mapToObj(group -> new GroupArchiving(world.parts(), group))
+                .mapToObj(group -> new GroupArchiving(world.parts(), group, new TaskMonitor("archiving", 0)))
                 .toList();
         for (int round = 0; round < 2; round++) {
             for (int group = 0; group < groups.size(); group++) {

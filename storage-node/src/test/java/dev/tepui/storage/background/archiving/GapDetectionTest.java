@@ -20,6 +20,7 @@ import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.storage.task.TaskMonitor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +152,7 @@ class GapDetectionTest {
 
     private List<GroupArchiving> newLeaders(long copyMillis) {
         return IntStream.range(0, ChoreWorld.GROUPS)
-                .mapToObj(group -> new GroupArchiving(world.parts(copyMillis), group))
+                .mapToObj(group -> new GroupArchiving(world.parts(copyMillis), group, new TaskMonitor("archiving", 0)))
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.storage.task.TaskMonitor;
 import org.junit.jupiter.api.Test;
 
 class TableArchivingTest {
@@ -23,7 +24,10 @@ class TableArchivingTest {
         world.time.pass(5_000);
         ArchivingParts parts = world.parts();
         TableArchiving archiving = new TableArchiving(
-                parts, new GroupReader(parts.groups(), parts.threads(), 0), new ArchivedTable(archived, "backup-1"));
+                parts,
+                new GroupReader(parts.groups(), parts.threads(), 0),
+                new ArchivedTable(archived, "backup-1"),
+                new TaskMonitor("archiving", 0));
 
         ArchiveProgress first = archiving.advance(Position.endOf(world.groups.appliedIndex(0)), null);
         assertThat(first.firstMillis()).isZero();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.task.TaskMonitor;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -93,7 +95,7 @@ class PeriodicTaskTest {
         task.start();
 
         assertThat(healthAfter(13 * MINUTE).isStalled()).isTrue();
-        assertThat(task.runningSubtasks()).isOne();
+        assertThat(task.monitor().runningSubtasks()).isOne();
     }
 
     @Test
@@ -108,6 +110,22 @@ class PeriodicTaskTest {
         assertThat(healthAfter(13 * MINUTE).isStalled()).isTrue();
         work = PeriodicTaskTest::succeed;
         assertThat(healthAfter(4 * MINUTE).isStalled()).isFalse();
+    }
+
+    @Test
+    void shouldStallWhileABlockingSubtaskKeepsFailing() {
+        List<RuntimeException> handled = new ArrayList<>();
+        Runnable failing = () -> {
+            throw new Groups.UnavailableException("no quorum");
+        };
+        work = () -> {
+            task.monitor().run("step=retention", failing, handled::add);
+            return succeed();
+        };
+        task.start();
+
+        assertThat(healthAfter(13 * MINUTE).isStalled()).isTrue();
+        assertThat(handled).hasSize(13);
     }
 
     @Test
