@@ -1,5 +1,10 @@
 package dev.tepui.storage.archive.file;
 
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Objects;
+
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.model.catalogue.Backup;
@@ -18,19 +23,30 @@ import java.util.function.Function;
  * finds them:
  *
  * <pre>
- * pools/&lt;pool&gt;/backups/&lt;id&gt;   a backup that is complete
- * catalogues/&lt;pool&gt;          which tables it has, see {@link PoolState}
- * versions/&lt;pool&gt;            a version that its catalogue has reached, varint
+ * pools/&lt;pool&gt;/backups/&lt;id&gt;    a backup that is complete
+ * pools/&lt;pool&gt;/states/&lt;rank&gt;   which tables it has, see {@link PoolState}
+ * catalogues/&lt;pool&gt;           its first state, by which other pools discover it
  * </pre>
  *
- * In the object store for years: never change. Methods block, and throw {@link ObjectStoreException}.
+ * No object is overwritten, because stores limit the versions of an object or lock it. The rank of a state is 2^63 - 1
+ * minus the catalogue's version, so a listing begins with the newest state however many old ones remain.
+ *
+ * <p>Before pool version 9, {@code catalogues/<pool>} was overwritten with every state, and {@code versions/<pool>}
+ * with the catalogue's version as a varint.
+ *
+ * <p>In the object store for years: never change. Methods block, and throw {@link ObjectStoreException}.
  */
 public record PoolFiles(ObjectStore store, String pool) {
-    private static final String STATES = "catalogues/";
+    private static final Logger LOG = LoggerFactory.getLogger(PoolFiles.class);
+private static final String POOLS = "catalogues/";
     private static final String VERSIONS = "versions/";
 
-    /** Notes a backup that is complete. */
-    public void put(Backup backup) {
+/** So many states are kept, so that a damaged one costs only a minute of recovery points. */
+private static final int STATES_KEPT = 10;
+
+    /** Notes a backup that is complete, unless the store has the same description already. */
+ public void put(Backup backup) {
+   if (backup.equals(getIfIntact(backups() + backup.id(), BackupCodec::getBackup))) { return; }
         BinaryWriter out = new BinaryWriter(512);
         BackupCodec.put(out, backup);
         put(backups() + backup.id(), out);
@@ -57,33 +73,74 @@ public record PoolFiles(ObjectStore store, String pool) {
         return "pools/" + pool + "/backups/";
     }
 
-    /** Notes which tables the pool has now. */
-    public void put(PoolState state) {
-        BinaryWriter out = new BinaryWriter(4_096);
-        state.put(out);
-        put(STATES + pool, out);
+    /**
+     * Adds a state.
+     *
+     * @param version of the catalogue; greater than that of every earlier state
+     */
+    public void add(PoolState state, long version) {
+        put(states() + String.format(Locale.ROOT, "%019d", Long.MAX_VALUE - version), encode(state));
+        if (!names(POOLS + pool).contains(POOLS + pool)) {
+            put(POOLS + pool, encode(state));
+        }
     }
 
-    /** What the pool has noted last; null when it has noted nothing. */
-    public PoolState state() {
-        return getIfThere(STATES + pool, PoolState::get);
-    }
-
-    /** Notes a version that the pool's catalogue has reached. */
-    public void putVersion(long version) {
+    /** Replaces the state and the version in place, where members before pool version 9 read them. */
+    public void overwrite(PoolState state, long version) {
+        put(POOLS + pool, encode(state));
         put(VERSIONS + pool, new BinaryWriter(10).putVarint(version));
     }
 
-    /** The version that has been noted last; 0 when none has. */
+    private static BinaryWriter encode(PoolState state) {
+        BinaryWriter out = new BinaryWriter(4_096);
+        state.put(out);
+        return out;
+    }
+
+    /**
+     * The newest state that is intact; null when the pool has written none.
+     *
+     * @throws ObjectStoreException of kind DAMAGED when none is intact
+     */
+    public PoolState state() {
+        return newestStates(STATES_KEPT).stream()
+                .map(name -> getIfIntact(name, PoolState::get))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(() -> getIfThere(POOLS + pool, PoolState::get));
+    }
+
+    /** The catalogue's version at the newest state; 0 when there is none. */
     public long version() {
-        Long version = getIfThere(VERSIONS + pool, BinaryReader::getVarint);
-        return version == null ? 0 : version;
+        List<String> newest = newestStates(1);
+        return newest.isEmpty()
+                ? Objects.requireNonNullElse(getIfThere(VERSIONS + pool, BinaryReader::getVarint), 0L)
+                : Long.MAX_VALUE - Long.parseLong(newest.getFirst().substring(states().length()));
+    }
+
+    /** Deletes all but the newest states. The oldest go first, because a lock on them expires first. */
+    public void deleteOldStates() {
+        newestStates(Integer.MAX_VALUE).stream().skip(STATES_KEPT).toList().reversed().forEach(store::delete);
+    }
+
+    private List<String> newestStates(int count) {
+        List<String> names = new ArrayList<>();
+        store.list(states(), entry -> {
+            if (entry.name().substring(states().length()).matches("9\\d{18}")) {
+                names.add(entry.name());
+            }
+            return names.size() < count;
+        });
+        return names;
+    }
+
+    private String states() {
+        return "pools/" + pool + "/states/";
     }
 
     /** All other pools that have noted something in the same place. */
     public List<PoolFiles> others() {
-        return names(STATES).stream()
-                .map(name -> name.substring(STATES.length()))
+        return names(POOLS).stream().map(name -> name.substring(POOLS.length()))
                 .filter(other -> !other.equals(pool))
                 .map(other -> new PoolFiles(store, other))
                 .toList();
@@ -97,6 +154,18 @@ public record PoolFiles(ObjectStore store, String pool) {
 
     private void put(String name, BinaryWriter content) {
         store.put(name, FileCodec.encode(name, content));
+    }
+
+    private <T> T getIfIntact(String name, Function<BinaryReader, T> codec) {
+        try {
+            return getIfThere(name, codec);
+        } catch (ObjectStoreException failure) {
+            if (failure.kind() != ObjectStoreException.Kind.DAMAGED) {
+                throw failure;
+            }
+            LOG.warn("skipped a damaged object name={} reason={}", name, failure.getMessage());
+            return null;
+        }
     }
 
     private <T> T getIfThere(String name, Function<BinaryReader, T> codec) {

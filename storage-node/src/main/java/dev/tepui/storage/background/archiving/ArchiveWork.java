@@ -1,5 +1,10 @@
 package dev.tepui.storage.background.archiving;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.pool.placement.PeriodicTask;
+
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * before the pool is known to be the one that its objects are of.
  */
 public final class ArchiveWork implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ArchiveWork.class);
+    
     private static final long LOOK_MILLIS = 200;
     private static final long RETRY_MILLIS = 5_000;
 
@@ -18,7 +23,8 @@ public final class ArchiveWork implements AutoCloseable {
     private final Archiving archiving;
     private final Chores diskChores;
     private final Chores storeChores;
-    private volatile boolean closed;
+    private final PeriodicTask recognising;
+private volatile boolean isRecognised;
     private volatile String refusal;
 
     /** Creates the workers; {@link #start} sets them going. */
@@ -29,57 +35,42 @@ public final class ArchiveWork implements AutoCloseable {
         // Also without an object store: what groups keep for archives must not fill the disk.
         diskChores = new Chores(parts, List.of(new LogLimit(parts, disk)));
         storeChores = Chores.ofStore(parts);
+ recognising = new PeriodicTask("archive-pool-check", RETRY_MILLIS, parts.scheduler(), this::recogniseIfDue)
+     .withDelay(() -> isRecognised ? RETRY_MILLIS : LOOK_MILLIS).withRetryDelay(RETRY_MILLIS);
     }
 
     /** Sets all of it going. */
     public void start() {
         diskChores.start();
         if (parts.place().store() != null) {
-            recogniseIn(LOOK_MILLIS);
+            recognising.startAfter(LOOK_MILLIS);
         }
     }
 
-    private void recogniseIn(long millis) {
-        parts.scheduler()
-                .schedule(
-                        () -> {
-                            if (closed) {
-                                return;
-                            }
-                            if (parts.isReady()) {
-                                parts.threads().execute(ArchiveThreads.Lane.CATALOGUE, this::recognise);
-                            } else {
-                                recogniseIn(LOOK_MILLIS);
-                            }
-                        },
-                        millis);
+    private CompletionStage<Void> recogniseIfDue() {
+        return isRecognised || !parts.isReady()
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.runAsync(this::recognise, run -> parts.threads().execute(ArchiveThreads.Lane.CATALOGUE, run));
     }
 
     private void recognise() {
-        try {
-            refusal = recognition.refusal();
-            if (refusal == null) {
-                archiving.start();
-                storeChores.start();
-                return;
-            }
-            LOG.error(refusal);
-        } catch (RuntimeException failure) {
-            if (!closed) {
-                LOG.info("the object store will be asked again for this pool reason={}", failure.toString());
-            }
+        refusal = recognition.refusal();
+        if (refusal != null) {
+            throw new OperationalException(refusal);
         }
-        recogniseIn(RETRY_MILLIS);
+        isRecognised = true;
+        archiving.start();
+        storeChores.start();
     }
 
-    /** Why this node writes nothing to the object store, for an administrator; null when nothing speaks against it. */
+    /** Why this member does not record what recovery needs, for an administrator; null when it does. */
     public String refusal() {
-        return refusal;
+        return refusal == null ? storeChores.lastingFailure() : refusal;
     }
 
     @Override
     public void close() {
-        closed = true;
+        recognising.close();
         archiving.close();
         diskChores.close();
         storeChores.close();

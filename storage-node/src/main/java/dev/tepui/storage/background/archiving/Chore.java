@@ -21,6 +21,11 @@ interface Chore {
         return false;
     }
 
+    /** Whether recovery after a total loss depends on what it writes. If so, its failures become a condition. */
+    default boolean isNeededForRecovery() {
+        return false;
+    }
+
     /**
      * Performs one run, which counts as a success unless it throws. Throw an {@code OperationalException} for an
      * expected failure: any other exception is logged as a bug.

@@ -1,5 +1,9 @@
 package dev.tepui.storage.background.archiving;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.pool.placement.PeriodicTask;
@@ -30,8 +34,12 @@ public final class Chores {
      */
     public record Disk(Store store, LongSupplier limitBytes, BooleanSupplier low) {}
 
+    /** The object store's last error for a chore, and whether the run before had failed as well. */
+    private record StoreFailure(String message, boolean isRepeated) {}
+
     private final ArchivingParts parts;
     private final List<PeriodicTask> tasks;
+private final Map<Chore, StoreFailure> storeFailures = new ConcurrentHashMap<>();
 
     /** What there is to do with an object store. */
     static Chores ofStore(ArchivingParts parts) {
@@ -41,7 +49,8 @@ public final class Chores {
                         new BackupFinishing(parts),
                         new Descriptions(parts),
                         new StateNoting(parts),
-                        new LostPools(parts),
+                        new StateCleanup(parts),
+new LostPools(parts),
                         new UnusedArchives(parts)));
     }
 
@@ -61,6 +70,16 @@ public final class Chores {
         tasks.forEach(PeriodicTask::close);
     }
 
+    /** Why a chore that recovery depends on keeps failing on this member, for an administrator; null if none does. */
+    String lastingFailure() {
+        return storeFailures.values().stream()
+                .filter(StoreFailure::isRepeated)
+                .map(failure -> "The pool cannot record its tables and backups in the object store, so recovery after a"
+                        + " total loss would miss recent data: " + failure.message())
+                .findFirst()
+                .orElse(null);
+    }
+
     private PeriodicTask taskOf(Chore chore) {
         PeriodicTask task = new PeriodicTask(chore.name(), chore.periodMillis(), parts.scheduler(), () -> run(chore))
                 .withRetryDelay(RETRY_MILLIS);
@@ -68,8 +87,22 @@ public final class Chores {
     }
 
     private CompletionStage<Void> run(Chore chore) {
-        return (chore.isOfEveryNode() || parts.leads().test(Replica.CATALOGUE)) && parts.isReady()
-                ? CompletableFuture.runAsync(chore::run, run -> parts.threads().execute(chore.lane(), run))
-                : CompletableFuture.completedFuture(null);
+        if ((chore.isOfEveryNode() || parts.leads().test(Replica.CATALOGUE)) && parts.isReady()) {
+            return CompletableFuture.runAsync(() -> runAndRecord(chore), run -> parts.threads().execute(chore.lane(), run));
+        }
+        storeFailures.remove(chore);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private void runAndRecord(Chore chore) {
+        try {
+            chore.run();
+            storeFailures.remove(chore);
+        } catch (ObjectStoreException failure) {
+            if (chore.isNeededForRecovery()) {
+                storeFailures.put(chore, new StoreFailure(failure.getMessage(), storeFailures.containsKey(chore)));
+            }
+            throw failure;
+        }
     }
 }

@@ -34,7 +34,10 @@ final class Descriptions implements Chore {
     }
 
     @Override
-    public void run() {
+public boolean isNeededForRecovery() { return true; }
+
+@Override
+public void run() {
         SortedMap<String, Backup> now = parts.catalogue().current().get().backups();
         long millis = parts.scheduler().nowMillis();
         if (now.equals(seen)

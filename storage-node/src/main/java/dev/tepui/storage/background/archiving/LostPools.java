@@ -77,7 +77,7 @@ final class LostPools implements Chore {
                         state.tables(),
                         Stream.concat(state.takenOver().stream(), Stream.of(other.pool()))
                                 .toList());
-                own.put(state);
+                StateNoting.write(parts, state);
                 LOG.warn("backups of a lost pool taken over pool={} backups={}", other.pool(), backups);
             }
         }

@@ -1,5 +1,8 @@
 package dev.tepui.storage.background.archiving;
 
+import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.model.pool.PoolVersion;
+
 import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.file.PoolState.RestorableTable;
@@ -30,7 +33,10 @@ final class StateNoting implements Chore {
     }
 
     @Override
-    public void run() {
+public boolean isNeededForRecovery() { return true; }
+
+@Override
+public void run() {
         long now = parts.catalogue().millis().get().orElse(0);
         if (now == 0) {
             return;
@@ -47,13 +53,21 @@ final class StateNoting implements Chore {
         }
         Catalogue later = parts.latest();
         if (tables.stream().anyMatch(table -> !table.archive().layout().equals(parts.layout(later)))) {
-            throw new IllegalStateException("a group has been divided meanwhile");
+            throw new OperationalException("a group was split while the pool state was collected");
         }
         PoolFiles files = parts.place().files();
         PoolState before = LostPools.unlessDamaged(files::state, null);
-        files.put(new PoolState(now, tables, before == null ? List.of() : before.takenOver()));
-        // The catalogue gets a new version also when nothing else has changed: see Recognition.
+        write(parts, new PoolState(now, tables, before == null ? List.of() : before.takenOver()));
+    }
+
+    /** Writes a state under a new version of the catalogue, also when nothing has changed: see {@link Recognition}. */
+    static void write(ArchivingParts parts, PoolState state) {
         parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepBackups(List.of())));
-        files.putVersion(parts.latest().version());
+        Catalogue catalogue = parts.latest();
+        if (catalogue.poolVersion() >= PoolVersion.SAFEGUARDS) {
+            parts.place().files().add(state, catalogue.version());
+        } else {
+            parts.place().files().overwrite(state, catalogue.version());
+        }
     }
 }

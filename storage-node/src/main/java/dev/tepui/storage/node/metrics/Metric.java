@@ -254,10 +254,10 @@ public enum Metric {
             "Copies of a table's items or changes to the object store that have failed, by reason.",
             "table",
             "reason"),
-    /** Too much waited for the object store. */
+    /** Too much waited for the object store, or objects are missing there. */
     ARCHIVE_RESTARTS(
             "tepui_archive_restarts_total",
-            "How often this node has given up what was archived of a table, to begin anew.",
+            "Restarts of a table's recovery window, after a discarded archive or a gap in it.",
             "table"),
     /** Every node tells the same, as the catalogue is everywhere. */
     BACKUP_CREATING_SECONDS(

@@ -1,5 +1,7 @@
 package dev.tepui.storage.archive.file;
 
+import dev.tepui.storage.model.changelog.Position;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,11 +27,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a pool of the first version has told about itself before it was lost. {@code -Dstored.update=true} writes it
- * anew; never after a release.
+ * What pools have written about themselves before they were lost: {@code pools/1} before pool version 9, and
+ * {@code pools/2} since. {@code -Dstored.update=true} writes the newest layout if it is missing.
  */
 class StoredPoolFilesTest {
-    private static final Path ALL = Path.of("src/test/resources/pools/1");
+    private static final Path ALL = Path.of("src/test/resources/pools");
     private static final long THEN = 1_764_000_010_000L;
 
     private static final Table TABLE = new Table(
@@ -78,24 +80,38 @@ class StoredPoolFilesTest {
                     THEN + 59_000)),
             List.of("lost-before"));
 
+    private static final PoolState NEWER_STATE = new PoolState(
+            THEN + 120_000,
+            List.of(new PoolState.RestorableTable(TABLE, new Archive("lost", TABLE.id(), TABLE.continuousBackups().archive(), 2).endingAt(List.of(Position.endOf(7), Position.START)), THEN + 119_000)),
+            List.of("lost-before"));
+
     @BeforeAll
     static void write() throws IOException {
-        if (!Boolean.getBoolean("stored.update")) {
+        Path directory = ALL.resolve("2");
+        if (!Boolean.getBoolean("stored.update") || Files.exists(directory)) {
             return;
         }
         MemoryObjectStore store = new MemoryObjectStore();
         PoolFiles files = new PoolFiles(store, "lost");
-        files.put(BACKUP);
-        files.put(STATE);
+        files.overwrite(STATE, 40);
+        files.add(STATE, 41);
+        files.add(NEWER_STATE, 42);
         for (String name : store.names()) {
-            Files.createDirectories(ALL.resolve(name).getParent());
-            Files.write(ALL.resolve(name), store.get(name).readAllBytes());
+            Files.createDirectories(directory.resolve(name).getParent());
+            Files.write(directory.resolve(name), store.get(name).readAllBytes());
         }
     }
 
     @Test
-    void shouldFindWhatALostPoolHasLeft() throws IOException {
-        MemoryObjectStore store = stored();
+    void shouldFindTheNewestStateOfAnUpgradedPool() throws IOException {
+        PoolFiles lost = new PoolFiles(stored("2"), "new").others().getFirst();
+
+        assertThat(lost.state()).isEqualTo(NEWER_STATE);
+        assertThat(lost.version()).isEqualTo(42);
+    }
+
+    @Test
+    void shouldFindWhatALostPoolHasLeft() throws IOException { MemoryObjectStore store = stored("1");
         List<PoolFiles> others = new PoolFiles(store, "new").others();
         assertThat(others).extracting(PoolFiles::pool).containsExactly("lost");
 
@@ -107,8 +123,7 @@ class StoredPoolFilesTest {
 
     @Test
     void shouldRefuseWhatIsDamaged() throws IOException {
-        MemoryObjectStore store = stored();
-        byte[] state = store.get("catalogues/lost").readAllBytes();
+        MemoryObjectStore store = stored("1"); byte[] state = store.get("catalogues/lost").readAllBytes();
         state[state.length / 2] ^= 1;
         store.put("catalogues/lost", state);
         assertThatThrownBy(() -> new PoolFiles(store, "lost").state())
@@ -117,11 +132,12 @@ class StoredPoolFilesTest {
         assertThat(new PoolFiles(store, "new").state()).isNull();
     }
 
-    private static MemoryObjectStore stored() throws IOException {
+    private static MemoryObjectStore stored(String layout) throws IOException {
+Path directory = ALL.resolve(layout);
         MemoryObjectStore store = new MemoryObjectStore();
-        try (Stream<Path> files = Files.walk(ALL).filter(Files::isRegularFile)) {
+        try (Stream<Path> files = Files.walk(directory).filter(Files::isRegularFile)) {
             for (Path file : files.toList()) {
-                store.put(ALL.relativize(file).toString(), Files.readAllBytes(file));
+                store.put(directory.relativize(file).toString(), Files.readAllBytes(file));
             }
         }
         return store;

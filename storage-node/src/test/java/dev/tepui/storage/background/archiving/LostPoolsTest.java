@@ -1,5 +1,7 @@
 package dev.tepui.storage.background.archiving;
 
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
@@ -53,6 +55,39 @@ class LostPoolsTest {
         assertThat(last.expiresAtMillis()).isEqualTo(time.nowMillis() + 35 * DAY_MILLIS);
     }
 
+    @Test
+    void shouldRecoverTheLatestStateFromAStoreThatRejectsOverwrites() {
+        store.lock();
+        Table orders = old.declare("orders", true);
+        for (int minute = 1; minute <= 30; minute++) {
+            time.pass(60_000);
+            old.copied(orders, orders.continuousBackups().archive(), 2_000, minute * 60_000);
+            live(old);
+        }
+        time.pass(LostPools.SILENCE_MILLIS);
+        ChoreWorld young = new ChoreWorld("young", time, store);
+        live(young);
+
+        new LostPools(young.parts()).run();
+
+        assertThat(find(young, "orders$DeletedTableBackup").atMillis()).isEqualTo(30 * 60_000);
+    }
+
+    @Test
+    void shouldKeepAFewStatesAndSkipADamagedOne() {
+        for (int minute = 0; minute < 30; minute++) {
+            time.pass(60_000);
+            live(old);
+        }
+
+        new StateCleanup(old.parts()).run();
+        List<String> states = store.names().stream().filter(name -> name.contains("/states/")).toList();
+        store.put(states.getFirst(), new byte[] {1, 2, 3});
+
+        assertThat(states).hasSize(10);
+        assertThat(old.parts().place().files().state().writtenAtMillis()).isEqualTo(time.nowMillis() - 60_000);
+    }
+
     /** What somebody deletes stays deleted, although its description is still there. */
     @Test
     void shouldTakeOverAPoolOnce() {
@@ -77,8 +112,8 @@ class LostPoolsTest {
         live(old);
         time.pass(LostPools.SILENCE_MILLIS);
         store.put("pools/old/backups/1", new byte[] {1, 2, 3});
-        store.put("catalogues/old", new byte[] {1, 2, 3});
-        ChoreWorld young = new ChoreWorld("young", time, store);
+        store.names().stream().filter(name -> name.contains("/states/") || name.equals("catalogues/old")).forEach(name -> store.put(name, new byte[] {1, 2, 3}));
+ChoreWorld young = new ChoreWorld("young", time, store);
         new LostPools(young.parts()).run();
         assertThat(young.catalogue().backups()).containsOnlyKeys("2");
     }

@@ -67,10 +67,25 @@ public final class ObjectKeys {
             KeyRing.Parcel parcel = ring.shared(KEY);
             Named named = new Named(DIRECTORY + id.get() + "/" + parcel.key().id(), parcel.key());
             // Before anything is encrypted with it.
-            store.put(named.name(), parcel.wrapped());
+            if (!isStored(named.name())) { store.put(named.name(), parcel.wrapped()); }
             own = named;
         }
         return Optional.of(own);
+    }
+
+    /** Whether an earlier process has stored the key in a readable form. A locked bucket rejects a second write. */
+    private boolean isStored(String name) {
+        try {
+            forReading(name);
+            return true;
+        } catch (PoolKeyException | EncodingException unreadable) {
+            return false;
+        } catch (ObjectStoreException failure) {
+            if (failure.kind() != Kind.NO_SUCH_OBJECT) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     /**

@@ -84,6 +84,16 @@ class EncryptedStoresTest {
     }
 
     @Test
+    void shouldNotOverwriteItsKeyAfterARestart() throws IOException {
+        objects.lock();
+        member("a").store.put("first", MARKER.getBytes(UTF_8));
+
+        member("a").store.put("second", MARKER.getBytes(UTF_8));
+
+        assertThat(read(member("b").store, "second")).isEqualTo(MARKER);
+    }
+
+    @Test
     void shouldStayPlainWhileAMemberHasNoKeys() throws IOException {
         Member one = member("a");
         one.ring.whoReads(() -> false);

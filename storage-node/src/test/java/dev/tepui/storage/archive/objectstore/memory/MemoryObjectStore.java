@@ -13,6 +13,10 @@ import java.util.function.Predicate;
 public final class MemoryObjectStore implements ObjectStore {
     private final ConcurrentNavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     private volatile ObjectStoreException failure;
+private volatile boolean locked;
+
+/** From now on objects can be neither overwritten nor deleted, as under a bucket's retention policy. */
+public void lock() { locked = true; }
 
     /** From now on every call fails; null heals. */
     public void failWith(ObjectStoreException failureOrNull) {
@@ -27,7 +31,8 @@ public final class MemoryObjectStore implements ObjectStore {
     @Override
     public void put(String name, byte[] content) {
         check();
-        objects.put(name, content.clone());
+        checkLock(name);
+objects.put(name, content.clone());
     }
 
     @Override
@@ -54,8 +59,11 @@ public final class MemoryObjectStore implements ObjectStore {
     @Override
     public void delete(String name) {
         check();
-        objects.remove(name);
-    }
+        checkLock(name);
+objects.remove(name); }
+
+private void checkLock(String name) { if (locked && objects.containsKey(name)) {
+ throw new ObjectStoreException(ObjectStoreException.Kind.DENIED, "object " + name + " is locked", null); } }
 
     private void check() {
         if (failure != null) {

@@ -1,0 +1,28 @@
+package dev.tepui.storage.background.archiving;
+
+import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import org.junit.jupiter.api.Test;
+import dev.tepui.storage.simulation.VirtualTime;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ChoresTest {
+    private final ChoreWorld world = new ChoreWorld("pool", new VirtualTime(), new MemoryObjectStore());
+
+    @Test
+    void shouldReportALastingFailureToWriteThePoolState() {
+        Chores chores = Chores.ofStore(world.parts());
+        chores.start();
+        world.time.pass(30_000);
+        world.store.failWith(new ObjectStoreException(ObjectStoreException.Kind.DENIED, "too many versions", null));
+
+        world.time.pass(60_000);
+        assertThat(chores.lastingFailure()).as("after one failure").isNull();
+        world.time.pass(60_000);
+        assertThat(chores.lastingFailure()).contains("total loss", "too many versions");
+
+        world.store.failWith(null);
+        world.time.pass(60_000);
+        assertThat(chores.lastingFailure()).isNull();
+    }
+}
