@@ -1,5 +1,8 @@
 package dev.tepui.storage.background;
 
+import dev.tepui.storage.background.job.AttemptJournal;
+import dev.tepui.storage.background.job.CrashGuard;
+
 import dev.tepui.storage.archive.file.Scratch;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.archiving.ArchiveWork;
@@ -75,6 +78,7 @@ public final class BackgroundWork implements AutoCloseable {
      * @param expired is told how many items of a table were deleted because their time was over
      * @param objectStores where backups are
      * @param scratch room for sorting what is read from them
+     * @param attempts records the parts of jobs that this process runs
      * @param store what is on this node's disk
      * @param archived is told what becomes of the archives of tables
      * @param exchange how tables go to files and come from there
@@ -87,8 +91,7 @@ public final class BackgroundWork implements AutoCloseable {
             DeliveryObserver observer,
             ObjIntConsumer<String> expired,
             ObjectStores objectStores,
-            Scratch.Factory scratch,
-            Store store,
+            Scratch.Factory scratch, AttemptJournal attempts, Store store,
             ArchivingObserver archived,
             Exchange exchange,
             RegionWork.Outside regions) {}
@@ -120,7 +123,8 @@ public final class BackgroundWork implements AutoCloseable {
     private final TableScaling tableScaling;
     private final VectorLoading vectorLoading;
     private final SpaceReclamation spaceReclamation;
-    private final Jobs jobs;
+    private final CrashGuard crashGuard;
+private final Jobs jobs;
     private final ArchiveWork archiveWork;
     private final ThreadPoolExecutor executor = executor();
 
@@ -188,7 +192,9 @@ public final class BackgroundWork implements AutoCloseable {
         tableScaling = tableScaling(pool, scheduler);
         vectorLoading = new VectorLoading(pool.vectors(), scheduler);
         spaceReclamation = new SpaceReclamation(parts.store(), pool.shortages()::disk, scheduler);
-        jobs = jobs(parts);
+        Jobs.Parts jobParts = jobParts(parts);
+crashGuard = new CrashGuard(jobParts, parts.attempts());
+jobs = new Jobs(jobParts, works(parts, crashGuard));
         archiveWork = archiveWork(parts, limits);
     }
 
@@ -202,13 +208,10 @@ public final class BackgroundWork implements AutoCloseable {
     }
 
     /** Job records are deleted by age, so jobs wait until the pool's time is known. */
-    private static Jobs jobs(Parts parts) {
+    private static Jobs.Parts jobParts(Parts parts) {
         PoolMember pool = parts.pool();
         IntPredicate leads = group -> pool.leads(group) && pool.clock().millis().isPresent();
-        return new Jobs(
-                new Jobs.Parts(
-                        pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.scheduler()),
-                works(parts));
+        return new Jobs.Parts(pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.scheduler());
     }
 
     private static TableScaling tableScaling(PoolMember pool, Scheduler scheduler) {
@@ -243,7 +246,7 @@ public final class BackgroundWork implements AutoCloseable {
                         () -> pool.shortages().disk().low()));
     }
 
-    private static Map<Class<? extends Job.Work>, JobWork> works(Parts parts) {
+    private static Map<Class<? extends Job.Work>, JobWork> works(Parts parts, CrashGuard guard) {
         PoolMember pool = parts.pool();
         ObjectStores stores = parts.objectStores();
         Map<Class<? extends Job.Work>, JobWork> works =
@@ -251,7 +254,8 @@ public final class BackgroundWork implements AutoCloseable {
         works.put(
                 Job.Restore.class,
                 new Restoring(pool.groups(), parts.scheduler(), pool.tables()::current, stores, parts.scratch()));
-        return works;
+        works.replaceAll((kind, work) -> guard.guard(work));
+return works;
     }
 
     private List<ChangeConsumer> consumers(Parts parts, Table table) {
@@ -293,7 +297,8 @@ public final class BackgroundWork implements AutoCloseable {
         tableScaling.start();
         vectorLoading.start();
         spaceReclamation.start();
-        jobs.start();
+        crashGuard.start();
+jobs.start();
         archiveWork.start();
     }
 
@@ -317,7 +322,7 @@ public final class BackgroundWork implements AutoCloseable {
         return transactionRecovery;
     }
 
-    /** Why this node writes no backups, for an administrator; null when nothing speaks against it. */
+    /** Why this member does not record what recovery needs, for an administrator; null when it does. */
     public String backupRefusal() {
         return archiveWork.refusal();
     }
@@ -351,6 +356,7 @@ public final class BackgroundWork implements AutoCloseable {
         vectorLoading.close();
         spaceReclamation.close();
         jobs.close();
+crashGuard.close();
         archiveWork.close();
         executor.shutdownNow();
     }

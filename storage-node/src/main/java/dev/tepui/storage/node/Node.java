@@ -1,5 +1,7 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.background.job.AttemptJournal;
+
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.access.MemberRights;
 import dev.tepui.storage.api.operation.TableUsage;
@@ -162,6 +164,7 @@ public final class Node implements AutoCloseable {
                             objectStores,
                             new ScratchDirectory(
                                     directory.scratch(), configuration.diskReserveBytes(), encryption.isOn()),
+new AttemptJournal(directory.attempts()),
                             store,
                             archiveMetrics,
                             new Exchange(model::join, provisioning, configuration.region()),

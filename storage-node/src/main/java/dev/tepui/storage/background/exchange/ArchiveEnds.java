@@ -23,9 +23,15 @@ final class ArchiveEnds {
         /** The archive is complete up to the export's recovery point; {@code archive} has the ends of its groups. */
         record Reached(Archive archive) implements End {}
 
-        /** The archive has ended, and whether it is complete cannot be determined any more. */
-        record Lost() implements End {}
+        /** The export cannot know that the archive is complete, and fails with that message. */
+        record Unavailable(String message) implements End {}
     }
+
+    private static final End LOST = new End.Unavailable(
+            "Point in time recovery was disabled, or began anew, before all items could be exported");
+    private static final End OVERDUE = new End.Unavailable(
+            "The table's changes were not archived within an hour. Check the pool's object store, then export again");
+    private static final long PATIENCE_MILLIS = 3_600_000;
 
     private final Groups groups;
     private final Supplier<Catalogue> catalogue;
@@ -65,15 +71,16 @@ final class ArchiveEnds {
                     .filter(export.archive()::isSameAs)
                     .<End>map(End.Reached::new)
                     .findFirst()
-                    .orElseGet(End.Lost::new));
+                    .orElse(LOST));
         }
         if (!export.archive().name().equals(table.continuousBackups().archive())) {
-            return CompletableFuture.completedFuture(new End.Lost());
+            return CompletableFuture.completedFuture(LOST);
         }
-        return RestorableTimes.of(groups, table, nowMillis.getAsLong())
+        long askedMillis = nowMillis.getAsLong();
+End notYet = askedMillis - export.toMillis() < PATIENCE_MILLIS ? new End.Ahead() : OVERDUE;
+return RestorableTimes.of(groups, table, askedMillis)
                 .<End>thenApply(times -> times.lastMillis() >= export.toMillis()
                         ? new End.Reached(export.archive().endingAt(times.ends()))
-                        : new End.Ahead())
-                .toCompletableFuture();
+                        : notYet).toCompletableFuture();
     }
 }

@@ -1,5 +1,7 @@
 package dev.tepui.storage.background.exchange;
 
+import dev.tepui.storage.task.OperationalException;
+
 import dev.tepui.storage.archive.exchange.DataFiles;
 import dev.tepui.storage.archive.exchange.ExportFolder;
 import dev.tepui.storage.archive.exchange.ExportLines.ChangedItem;
@@ -58,12 +60,11 @@ record Exporting(
 
     @Override
     public Job.Counts run(Job job, int part) throws InterruptedException {
-        if (!(ends.apply(job) instanceof ArchiveEnds.End.Reached(Archive complete))) {
-            throw new JobFailedException(
-                    "PointInTimeRecoveryUnavailable",
-                    "Point in time recovery was disabled, or began anew, before all items could be exported",
-                    null);
-        }
+        Archive complete = switch (ends.apply(job)) {
+ case ArchiveEnds.End.Reached reached -> reached.archive();
+ case ArchiveEnds.End.Unavailable why -> throw new JobFailedException("PointInTimeRecoveryUnavailable", why.message(), null);
+ case ArchiveEnds.End.Ahead ahead -> throw new OperationalException("the export waits for the table's archive");
+ };
         Job.Export asked = (Job.Export) job.work();
         Job.Export export = new Job.Export(
                 asked.tableArn(),

@@ -6,8 +6,8 @@ import dev.tepui.storage.model.catalogue.Job;
  * How one kind of job is done. Parts are done by the nodes that lead certain groups, on threads of their own, so these
  * methods may block. They are interrupted when the node stops, no longer leads, or the job has ended.
  *
- * <p>What fails is tried again after a pause, for as long as it takes, and people are told the exception's message;
- * only {@link JobFailedException} ends the job.
+ * <p>What fails is tried again after a pause, within the bounds of {@link RetryPolicy}, and users see the exception's
+ * message. A {@link JobFailedException} ends the job at once.
  */
 public interface JobWork {
     /** Whether a part can begin already. Asked often, by a thread that must not block; once true, always true. */

@@ -1,5 +1,7 @@
 package dev.tepui.storage.background.job;
 
+import dev.tepui.storage.task.TaskFailureLog;
+
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -50,16 +52,15 @@ public final class Jobs {
     private static final int TASKS_MAX = 2;
 
     private static final long END_MAX_MILLIS = 2_000;
-    private static final long PAUSE_MIN_MILLIS = 1_000;
-    private static final long PAUSE_MAX_MILLIS = 60_000;
+    
 
     /** Something to be done here: a part, or, as part -1, what is left when all parts are done. */
     private record Task(String job, int part) {
         static final int END = -1;
     }
 
-    /** After so many failures a task is not begun again before a moment of the scheduler. */
-    private record Pause(int failures, long untilMillis) {}
+    /** A task that has failed that often in a row since {@code sinceMillis} waits until {@code untilMillis}. */
+    private record Pause(int failures, long sinceMillis, long untilMillis) {}
 
     private final Parts parts;
     private final Map<Class<? extends Job.Work>, JobWork> works;
@@ -165,9 +166,7 @@ public final class Jobs {
             if (job.failure() != null && outcome instanceof Command.FinishPart) {
                 tell(new Command.HoldUpJob(job.id(), null));
             }
-            tell(outcome);
-            // Until this node's catalogue shows it.
-            pauses.put(task, new Pause(0, parts.scheduler().nowMillis() + PAUSE_MAX_MILLIS));
+            finish(task, outcome);
         } catch (InterruptedException stopped) {
             LOG.info("job left to others job={} part={}", job.id(), task.part());
         } catch (RuntimeException failure) {
@@ -180,6 +179,12 @@ public final class Jobs {
             running.remove(task);
             parts.scheduler().schedule(this::goOn, 0);
         }
+    }
+
+    private void finish(Task task, Command outcome) throws InterruptedException {
+        tell(outcome);
+        // Until this node's catalogue shows it.
+        pauses.put(task, new Pause(0, 0, parts.scheduler().nowMillis() + RetryPolicy.PAUSE_MAX_MILLIS));
     }
 
     /** What the catalogue is to be told. */
@@ -195,12 +200,33 @@ public final class Jobs {
             return new Command.FinishPart(job.id(), task.part(), work.run(job, task.part()));
         } catch (JobFailedException failure) {
             return giveUp(job, task, failure);
-        } catch (ObjectStoreException failure) {
-            if (failure.kind() != ObjectStoreException.Kind.DAMAGED) {
+        } catch (RuntimeException failure) {
+            JobFailedException fatal = Thread.currentThread().isInterrupted() ? null : fatal(task, failure);
+            if (fatal == null) {
                 throw failure;
             }
-            return giveUp(job, task, new JobFailedException("DamagedArchive", failure.getMessage(), failure));
+            return giveUp(job, task, fatal);
         }
+    }
+
+    /** The failure of the whole job; null if the task is to be retried. */
+    private JobFailedException fatal(Task task, RuntimeException failure) {
+        if (failure instanceof ObjectStoreException store && store.kind() == ObjectStoreException.Kind.DAMAGED) {
+            return new JobFailedException("DamagedArchive", failure.getMessage(), failure);
+        }
+        Pause next = nextPause(task);
+        long failingMillis = parts.scheduler().nowMillis() - next.sinceMillis();
+        return RetryPolicy.isExhausted(next.failures(), failingMillis, TaskFailureLog.isExpected(failure))
+                ? new JobFailedException("RetriesExhausted", "The job failed " + next.failures() + " times in a row. The last error was: " + failure.getMessage(), failure)
+                : null;
+    }
+
+    /** The pause after one more failure of a task. */
+    private Pause nextPause(Task task) {
+        long now = parts.scheduler().nowMillis();
+        Pause last = pauses.get(task);
+        int failures = last == null ? 1 : last.failures() + 1;
+        return new Pause(failures, failures == 1 ? now : last.sinceMillis(), now + RetryPolicy.pauseMillis(failures));
     }
 
     private Command giveUp(Job job, Task task, JobFailedException failure) {
@@ -210,18 +236,14 @@ public final class Jobs {
     }
 
     private void holdUp(Job job, Task task, RuntimeException failure) {
-        int failures = pauses.getOrDefault(task, new Pause(0, 0)).failures();
-        long pause = Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(failures, 16));
-        pauses.put(task, new Pause(failures + 1, parts.scheduler().nowMillis() + pause));
-        boolean known = failure instanceof ObjectStoreException || failure instanceof Groups.UnavailableException;
+        Pause pause = nextPause(task);
+pauses.put(task, pause);
         LOG.warn(
                 "job held up job={} part={} again_in_ms={} reason={}",
                 job.id(),
                 task.part(),
-                pause,
-                failure.toString(),
-                known ? null : failure);
-        Job.Failure reason = new Job.Failure(code(failure), failure.getMessage());
+                RetryPolicy.pauseMillis(pause.failures()), failure.toString(), TaskFailureLog.isExpected(failure) ? null : failure);
+        Job.Failure reason = new Job.Failure(code(failure), Objects.requireNonNullElse(failure.getMessage(), "unexpected error"));
         if (!Objects.equals(reason, job.failure())) {
             parts.groups().write(Replica.CATALOGUE, new Command.HoldUpJob(job.id(), reason));
         }
@@ -246,7 +268,7 @@ public final class Jobs {
                 LOG.info(
                         "the catalogue will be told again reason={}",
                         failure.getCause().toString());
-                if (closed.await(PAUSE_MIN_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (closed.await(RetryPolicy.PAUSE_MIN_MILLIS, TimeUnit.MILLISECONDS)) {
                     return;
                 }
             }

@@ -22,6 +22,7 @@ import java.nio.file.StandardOpenOption;
  * raft/    the Raft log and snapshots
  * keys/    with what a member encrypts its files, if it does
  * scratch/ what is sorted while archives are read; emptied at each start
+ * attempts/ the parts of jobs that the process is running; may be deleted
  * rights   what roles in Kubernetes have allowed last; may be deleted
  * </pre>
  *
@@ -117,6 +118,11 @@ public final class NodeDirectory implements AutoCloseable {
     /** Where files may be that the next process does not need. */
     public Path scratch() {
         return root.resolve("scratch");
+    }
+
+    /** Where the process records the parts of jobs that it is running. */
+    public Path attempts() {
+        return root.resolve("attempts");
     }
 
     /** The file of what roles in Kubernetes have allowed. */

@@ -1,0 +1,155 @@
+package dev.tepui.storage.background.job;
+
+import dev.tepui.storage.model.pool.PoolVersion;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import dev.tepui.storage.model.command.Command;
+import java.time.Duration;
+import dev.tepui.storage.api.operation.InMemoryPool;
+import dev.tepui.storage.model.catalogue.Job;
+import java.util.Map;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import java.nio.file.Path;
+import dev.tepui.storage.group.consensus.Replica;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
+import dev.tepui.storage.simulation.VirtualTime;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static org.awaitility.Awaitility.await;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import dev.tepui.storage.pool.placement.Scheduler;
+
+/** Jobs that cannot succeed end, on the real state machines. */
+class JobRetriesTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final InMemoryPool pool = new InMemoryPool();
+    private final VirtualTime time = new VirtualTime();
+    private final Jobs.Parts parts = new Jobs.Parts(pool, pool::current, group -> true, pool::nowMillis, time);
+
+    @TempDir
+    private Path volumes;
+
+    @BeforeEach
+    void begin() {
+        pool.stopBackups(true);
+pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
+        Job job = new Job("job_1", new Job.Import(0, "{}"), 2, new TreeSet<>(), Job.Status.RUNNING, 1, 0, Job.Counts.NONE, null);
+        pool.write(Replica.CATALOGUE, new Command.BeginJob(job, null));
+    }
+
+    @Test
+    void shouldFailAfterAnHourOfOutage() {
+        AtomicInteger attempts = runUntilFailed(new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "no route to the store", null));
+
+        assertThat(job().failure().code()).isEqualTo("RetriesExhausted");
+        assertThat(job().failure().message()).contains("no route to the store");
+        assertThat(attempts).hasValueGreaterThan(5);
+    }
+
+    @Test
+    void shouldFailAfterAFewUnexpectedErrors() {
+        runUntilFailed(new IllegalStateException("a bug"));
+
+        assertThat(job().failure().message()).contains("5 times", "a bug");
+    }
+
+    @Test
+    void shouldFailWhenTheSamePartHasKilledTwoMembers() {
+        crash("a", 0);
+        crash("b", 1);
+        restart("a");
+        restart("b");
+        assertThat(job().status()).as("after one crash in each part").isEqualTo(Job.Status.RUNNING);
+
+        crash("c", 0);
+        restart("c");
+
+        assertThat(job().status()).isEqualTo(Job.Status.FAILED);
+        assertThat(job().failure().code()).isEqualTo("MemberCrashed");
+    }
+
+    @Test
+    void shouldNotCountAnOrderlyShutdownOrAFinishedPart() throws InterruptedException {
+        AttemptJournal journal = journal("a");
+        CrashGuard guard = new CrashGuard(parts, journal);
+        guard.guard((job, part) -> {
+                    assertThat(journal("a").crashed()).as("while the part runs").hasSize(1);
+                    return Job.Counts.NONE;
+                })
+                .run(job(), 0);
+        assertThat(journal("a").crashed()).isEmpty();
+
+        journal.add(job().id(), 1);
+        guard.close();
+
+        assertThat(journal("a").crashed()).isEmpty();
+    }
+
+    private void crash(String member, int part) {
+        journal(member).add(job().id(), part);
+    }
+
+    private void restart(String member) {
+        CrashGuard guard = new CrashGuard(parts, journal(member));
+        JobWork work = guard.guard((job, part) -> Job.Counts.NONE);
+        assertThat(work.isReady(job(), 0)).as("before the crash is reported").isFalse();
+        guard.start();
+        time.pass(1_000);
+        assertThat(work.isReady(job(), 0)).isTrue();
+        assertThat(journal(member).crashed()).isEmpty();
+    }
+
+    private AttemptJournal journal(String member) {
+        return new AttemptJournal(volumes.resolve(member));
+    }
+
+    private AtomicInteger runUntilFailed(RuntimeException failure) {
+        AtomicInteger attempts = new AtomicInteger();
+        FastTime fast = new FastTime();
+        Jobs jobs = new Jobs(
+                new Jobs.Parts(pool, pool::current, group -> true, pool::nowMillis, fast),
+                Map.of(Job.Import.class, (job, part) -> {
+                    attempts.incrementAndGet();
+                    throw failure;
+                }));
+        jobs.start();
+        try {
+            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> {
+ // The clock stays within reach of the attempts, however slow the machine is.
+ fast.millis.updateAndGet(now -> Math.min(now + 60_000, attempts.get() * 240_000L + 60_000));
+ return job().status() == Job.Status.FAILED; });
+        } finally {
+            jobs.close();
+            fast.timer.shutdownNow();
+        }
+        return attempts;
+    }
+
+    private Job job() {
+        return pool.current().jobs().get("job_1");
+    }
+
+    /** Runs tasks on a real thread, by a clock that the test advances. */
+    private static final class FastTime implements Scheduler {
+        private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
+        private final AtomicLong millis = new AtomicLong();
+
+        @Override
+        public long nowMillis() {
+            return millis.get();
+        }
+
+        @Override
+        public void schedule(Runnable task, long delayMillis) {
+            timer.schedule(task, Math.min(delayMillis, 1), TimeUnit.MILLISECONDS);
+        }
+    }
+}
