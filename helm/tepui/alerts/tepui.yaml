@@ -211,7 +211,7 @@ groups:
           severity: critical
         annotations:
           summary: Table {{ $labels.table }} cannot be restored to earlier moments any more
-          description: Too much waited for the object store, so its archive was given up and begins anew.
+          description: Its recovery window has restarted, because objects are missing from the object store or too many changes waited for it.
       - alert: TepuiBackupHangs
         expr: |
           max by (namespace, tepui_dev_pool, table) (tepui_backup_creating_seconds) > 3600

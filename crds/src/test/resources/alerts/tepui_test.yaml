@@ -469,11 +469,11 @@ tests:
           - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, table: orders}
             exp_annotations:
               summary: Table orders cannot be restored to earlier moments any more
-              description: Too much waited for the object store, so its archive was given up and begins anew.
+              description: Its recovery window has restarted, because objects are missing from the object store or too many changes waited for it.
           - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, table: new}
             exp_annotations:
               summary: Table new cannot be restored to earlier moments any more
-              description: Too much waited for the object store, so its archive was given up and begins anew.
+              description: Its recovery window has restarted, because objects are missing from the object store or too many changes waited for it.
       - eval_time: 9m
         alertname: TepuiBackupHangs
         exp_alerts: []

@@ -1,8 +1,5 @@
 package dev.tepui.storage.background;
 
-import dev.tepui.storage.background.job.AttemptJournal;
-import dev.tepui.storage.background.job.CrashGuard;
-
 import dev.tepui.storage.archive.file.Scratch;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.archiving.ArchiveWork;
@@ -15,6 +12,8 @@ import dev.tepui.storage.background.delivery.Deliveries;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.IndexConsumer;
 import dev.tepui.storage.background.exchange.Exchange;
+import dev.tepui.storage.background.job.AttemptJournal;
+import dev.tepui.storage.background.job.CrashGuard;
 import dev.tepui.storage.background.job.JobWork;
 import dev.tepui.storage.background.job.Jobs;
 import dev.tepui.storage.background.job.Restoring;
@@ -91,7 +90,9 @@ public final class BackgroundWork implements AutoCloseable {
             DeliveryObserver observer,
             ObjIntConsumer<String> expired,
             ObjectStores objectStores,
-            Scratch.Factory scratch, AttemptJournal attempts, Store store,
+            Scratch.Factory scratch,
+            AttemptJournal attempts,
+            Store store,
             ArchivingObserver archived,
             Exchange exchange,
             RegionWork.Outside regions) {}
@@ -124,7 +125,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final VectorLoading vectorLoading;
     private final SpaceReclamation spaceReclamation;
     private final CrashGuard crashGuard;
-private final Jobs jobs;
+    private final Jobs jobs;
     private final ArchiveWork archiveWork;
     private final ThreadPoolExecutor executor = executor();
 
@@ -193,8 +194,8 @@ private final Jobs jobs;
         vectorLoading = new VectorLoading(pool.vectors(), scheduler);
         spaceReclamation = new SpaceReclamation(parts.store(), pool.shortages()::disk, scheduler);
         Jobs.Parts jobParts = jobParts(parts);
-crashGuard = new CrashGuard(jobParts, parts.attempts());
-jobs = new Jobs(jobParts, works(parts, crashGuard));
+        crashGuard = new CrashGuard(jobParts, parts.attempts());
+        jobs = new Jobs(jobParts, works(parts, crashGuard));
         archiveWork = archiveWork(parts, limits);
     }
 
@@ -211,7 +212,8 @@ jobs = new Jobs(jobParts, works(parts, crashGuard));
     private static Jobs.Parts jobParts(Parts parts) {
         PoolMember pool = parts.pool();
         IntPredicate leads = group -> pool.leads(group) && pool.clock().millis().isPresent();
-        return new Jobs.Parts(pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.scheduler());
+        return new Jobs.Parts(
+                pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.scheduler());
     }
 
     private static TableScaling tableScaling(PoolMember pool, Scheduler scheduler) {
@@ -255,7 +257,7 @@ jobs = new Jobs(jobParts, works(parts, crashGuard));
                 Job.Restore.class,
                 new Restoring(pool.groups(), parts.scheduler(), pool.tables()::current, stores, parts.scratch()));
         works.replaceAll((kind, work) -> guard.guard(work));
-return works;
+        return works;
     }
 
     private List<ChangeConsumer> consumers(Parts parts, Table table) {
@@ -298,7 +300,7 @@ return works;
         vectorLoading.start();
         spaceReclamation.start();
         crashGuard.start();
-jobs.start();
+        jobs.start();
         archiveWork.start();
     }
 
@@ -356,7 +358,7 @@ jobs.start();
         vectorLoading.close();
         spaceReclamation.close();
         jobs.close();
-crashGuard.close();
+        crashGuard.close();
         archiveWork.close();
         executor.shutdownNow();
     }

@@ -1,7 +1,5 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.background.job.AttemptJournal;
-
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.access.MemberRights;
 import dev.tepui.storage.api.operation.TableUsage;
@@ -10,6 +8,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.StoreCheck;
 import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.background.exchange.Exchange;
+import dev.tepui.storage.background.job.AttemptJournal;
 import dev.tepui.storage.background.maintenance.VersionRise;
 import dev.tepui.storage.background.sink.HttpPoster;
 import dev.tepui.storage.background.sink.Sinks;
@@ -164,7 +163,7 @@ public final class Node implements AutoCloseable {
                             objectStores,
                             new ScratchDirectory(
                                     directory.scratch(), configuration.diskReserveBytes(), encryption.isOn()),
-new AttemptJournal(directory.attempts()),
+                            new AttemptJournal(directory.attempts()),
                             store,
                             archiveMetrics,
                             new Exchange(model::join, provisioning, configuration.region()),

@@ -1,10 +1,5 @@
 package dev.tepui.storage.archive.file;
 
-import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Objects;
-
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.model.catalogue.Backup;
@@ -16,7 +11,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a pool tells about itself in the object store, beside its archives. If the pool is lost, this is how another one
@@ -38,15 +37,17 @@ import java.util.function.Function;
  */
 public record PoolFiles(ObjectStore store, String pool) {
     private static final Logger LOG = LoggerFactory.getLogger(PoolFiles.class);
-private static final String POOLS = "catalogues/";
+    private static final String POOLS = "catalogues/";
     private static final String VERSIONS = "versions/";
 
-/** So many states are kept, so that a damaged one costs only a minute of recovery points. */
-private static final int STATES_KEPT = 10;
+    /** So many states are kept, so that a damaged one costs only a minute of recovery points. */
+    private static final int STATES_KEPT = 10;
 
     /** Notes a backup that is complete, unless the store has the same description already. */
- public void put(Backup backup) {
-   if (backup.equals(getIfIntact(backups() + backup.id(), BackupCodec::getBackup))) { return; }
+    public void put(Backup backup) {
+        if (backup.equals(getIfIntact(backups() + backup.id(), BackupCodec::getBackup))) {
+            return;
+        }
         BinaryWriter out = new BinaryWriter(512);
         BackupCodec.put(out, backup);
         put(backups() + backup.id(), out);
@@ -120,7 +121,11 @@ private static final int STATES_KEPT = 10;
 
     /** Deletes all but the newest states. The oldest go first, because a lock on them expires first. */
     public void deleteOldStates() {
-        newestStates(Integer.MAX_VALUE).stream().skip(STATES_KEPT).toList().reversed().forEach(store::delete);
+        newestStates(Integer.MAX_VALUE).stream()
+                .skip(STATES_KEPT)
+                .toList()
+                .reversed()
+                .forEach(store::delete);
     }
 
     private List<String> newestStates(int count) {
@@ -140,7 +145,8 @@ private static final int STATES_KEPT = 10;
 
     /** All other pools that have noted something in the same place. */
     public List<PoolFiles> others() {
-        return names(POOLS).stream().map(name -> name.substring(POOLS.length()))
+        return names(POOLS).stream()
+                .map(name -> name.substring(POOLS.length()))
                 .filter(other -> !other.equals(pool))
                 .map(other -> new PoolFiles(store, other))
                 .toList();

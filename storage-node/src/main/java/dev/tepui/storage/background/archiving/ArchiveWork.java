@@ -1,20 +1,17 @@
 package dev.tepui.storage.background.archiving;
 
+import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.OperationalException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import dev.tepui.storage.task.OperationalException;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All that this node does so that tables can be restored. Nothing is written to the object store, or removed there,
  * before the pool is known to be the one that its objects are of.
  */
 public final class ArchiveWork implements AutoCloseable {
-    
+
     private static final long LOOK_MILLIS = 200;
     private static final long RETRY_MILLIS = 5_000;
 
@@ -24,7 +21,7 @@ public final class ArchiveWork implements AutoCloseable {
     private final Chores diskChores;
     private final Chores storeChores;
     private final PeriodicTask recognising;
-private volatile boolean isRecognised;
+    private volatile boolean isRecognised;
     private volatile String refusal;
 
     /** Creates the workers; {@link #start} sets them going. */
@@ -35,8 +32,9 @@ private volatile boolean isRecognised;
         // Also without an object store: what groups keep for archives must not fill the disk.
         diskChores = new Chores(parts, List.of(new LogLimit(parts, disk)));
         storeChores = Chores.ofStore(parts);
- recognising = new PeriodicTask("archive-pool-check", RETRY_MILLIS, parts.scheduler(), this::recogniseIfDue)
-     .withDelay(() -> isRecognised ? RETRY_MILLIS : LOOK_MILLIS).withRetryDelay(RETRY_MILLIS);
+        recognising = new PeriodicTask("archive-pool-check", RETRY_MILLIS, parts.scheduler(), this::recogniseIfDue)
+                .withDelay(() -> isRecognised ? RETRY_MILLIS : LOOK_MILLIS)
+                .withRetryDelay(RETRY_MILLIS);
     }
 
     /** Sets all of it going. */
@@ -50,7 +48,8 @@ private volatile boolean isRecognised;
     private CompletionStage<Void> recogniseIfDue() {
         return isRecognised || !parts.isReady()
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.runAsync(this::recognise, run -> parts.threads().execute(ArchiveThreads.Lane.CATALOGUE, run));
+                : CompletableFuture.runAsync(
+                        this::recognise, run -> parts.threads().execute(ArchiveThreads.Lane.CATALOGUE, run));
     }
 
     private void recognise() {

@@ -1,16 +1,15 @@
 package dev.tepui.storage.background.archiving;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
-
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -39,7 +38,7 @@ public final class Chores {
 
     private final ArchivingParts parts;
     private final List<PeriodicTask> tasks;
-private final Map<Chore, StoreFailure> storeFailures = new ConcurrentHashMap<>();
+    private final Map<Chore, StoreFailure> storeFailures = new ConcurrentHashMap<>();
 
     /** What there is to do with an object store. */
     static Chores ofStore(ArchivingParts parts) {
@@ -50,7 +49,7 @@ private final Map<Chore, StoreFailure> storeFailures = new ConcurrentHashMap<>()
                         new Descriptions(parts),
                         new StateNoting(parts),
                         new StateCleanup(parts),
-new LostPools(parts),
+                        new LostPools(parts),
                         new UnusedArchives(parts)));
     }
 
@@ -88,7 +87,8 @@ new LostPools(parts),
 
     private CompletionStage<Void> run(Chore chore) {
         if ((chore.isOfEveryNode() || parts.leads().test(Replica.CATALOGUE)) && parts.isReady()) {
-            return CompletableFuture.runAsync(() -> runAndRecord(chore), run -> parts.threads().execute(chore.lane(), run));
+            return CompletableFuture.runAsync(
+                    () -> runAndRecord(chore), run -> parts.threads().execute(chore.lane(), run));
         }
         storeFailures.remove(chore);
         return CompletableFuture.completedFuture(null);

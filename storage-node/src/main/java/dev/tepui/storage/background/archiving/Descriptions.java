@@ -34,10 +34,12 @@ final class Descriptions implements Chore {
     }
 
     @Override
-public boolean isNeededForRecovery() { return true; }
+    public boolean isNeededForRecovery() {
+        return true;
+    }
 
-@Override
-public void run() {
+    @Override
+    public void run() {
         SortedMap<String, Backup> now = parts.catalogue().current().get().backups();
         long millis = parts.scheduler().nowMillis();
         if (now.equals(seen)

@@ -1,8 +1,5 @@
 package dev.tepui.storage.background.archiving;
 
-import dev.tepui.storage.task.OperationalException;
-import dev.tepui.storage.model.pool.PoolVersion;
-
 import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.file.PoolState.RestorableTable;
@@ -10,8 +7,10 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
+import dev.tepui.storage.task.OperationalException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,10 +32,12 @@ final class StateNoting implements Chore {
     }
 
     @Override
-public boolean isNeededForRecovery() { return true; }
+    public boolean isNeededForRecovery() {
+        return true;
+    }
 
-@Override
-public void run() {
+    @Override
+    public void run() {
         long now = parts.catalogue().millis().get().orElse(0);
         if (now == 0) {
             return;

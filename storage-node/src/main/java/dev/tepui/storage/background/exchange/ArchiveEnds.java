@@ -77,10 +77,11 @@ final class ArchiveEnds {
             return CompletableFuture.completedFuture(LOST);
         }
         long askedMillis = nowMillis.getAsLong();
-End notYet = askedMillis - export.toMillis() < PATIENCE_MILLIS ? new End.Ahead() : OVERDUE;
-return RestorableTimes.of(groups, table, askedMillis)
+        End notYet = askedMillis - export.toMillis() < PATIENCE_MILLIS ? new End.Ahead() : OVERDUE;
+        return RestorableTimes.of(groups, table, askedMillis)
                 .<End>thenApply(times -> times.lastMillis() >= export.toMillis()
                         ? new End.Reached(export.archive().endingAt(times.ends()))
-                        : notYet).toCompletableFuture();
+                        : notYet)
+                .toCompletableFuture();
     }
 }

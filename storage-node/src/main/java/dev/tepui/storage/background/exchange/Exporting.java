@@ -1,7 +1,5 @@
 package dev.tepui.storage.background.exchange;
 
-import dev.tepui.storage.task.OperationalException;
-
 import dev.tepui.storage.archive.exchange.DataFiles;
 import dev.tepui.storage.archive.exchange.ExportFolder;
 import dev.tepui.storage.archive.exchange.ExportLines.ChangedItem;
@@ -23,6 +21,7 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.KeyElement;
+import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;
 import java.io.ByteArrayOutputStream;
@@ -61,10 +60,12 @@ record Exporting(
     @Override
     public Job.Counts run(Job job, int part) throws InterruptedException {
         Archive complete = switch (ends.apply(job)) {
- case ArchiveEnds.End.Reached reached -> reached.archive();
- case ArchiveEnds.End.Unavailable why -> throw new JobFailedException("PointInTimeRecoveryUnavailable", why.message(), null);
- case ArchiveEnds.End.Ahead ahead -> throw new OperationalException("the export waits for the table's archive");
- };
+            case ArchiveEnds.End.Reached reached -> reached.archive();
+            case ArchiveEnds.End.Unavailable why ->
+                throw new JobFailedException("PointInTimeRecoveryUnavailable", why.message(), null);
+            case ArchiveEnds.End.Ahead ahead ->
+                throw new OperationalException("the export waits for the table's archive");
+        };
         Job.Export asked = (Job.Export) job.work();
         Job.Export export = new Job.Export(
                 asked.tableArn(),

@@ -1,20 +1,19 @@
 package dev.tepui.storage.background.job;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.tepui.storage.model.catalogue.Job;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Objects;
 import dev.tepui.storage.task.OperationalException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records on the member's volume which parts of jobs this process is running, as one empty file for each attempt. A
@@ -72,7 +71,10 @@ public final class AttemptJournal {
         try {
             Files.deleteIfExists(file(entry));
         } catch (IOException failure) {
-            LOG.warn("cannot delete the record of an attempt, which will count as a crash file={}", file(entry), failure);
+            LOG.warn(
+                    "cannot delete the record of an attempt, which will count as a crash file={}",
+                    file(entry),
+                    failure);
         }
     }
 
@@ -82,6 +84,7 @@ public final class AttemptJournal {
     }
 
     private Path file(Entry entry) {
-        return directory.resolve(entry.job() + "_" + entry.attempt().part() + "_" + entry.attempt().id());
+        return directory.resolve(entry.job() + "_" + entry.attempt().part() + "_"
+                + entry.attempt().id());
     }
 }

@@ -1,17 +1,17 @@
 package dev.tepui.storage.background.job;
 
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.placement.PeriodicTask;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import dev.tepui.storage.model.catalogue.Job;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.model.command.Reply;
 
 /**
  * Fails jobs that kill members. Every attempt at a part is recorded in the {@link AttemptJournal}. After a crash, the
@@ -84,13 +84,18 @@ public final class CrashGuard {
                         .write(Replica.CATALOGUE, new Command.NoteCrash(crash.job(), crash.attempt()))
                         .thenCompose(this::failIfLooping);
         return reported.thenRun(() -> {
- LOG.warn("this member crashed during a job job={} part={}", crash.job(), crash.attempt().part());
- journal.remove(crash); });
+            LOG.warn(
+                    "this member crashed during a job job={} part={}",
+                    crash.job(),
+                    crash.attempt().part());
+            journal.remove(crash);
+        });
     }
 
     private CompletionStage<Reply> failIfLooping(Reply reply) {
         if (reply instanceof Reply.JobIs(Job job) && RetryPolicy.crashLoop(job) != null) {
-            Command fail = new Command.FinishJob(job.id(), RetryPolicy.crashLoop(job), parts.nowMillis().getAsLong());
+            Command fail = new Command.FinishJob(
+                    job.id(), RetryPolicy.crashLoop(job), parts.nowMillis().getAsLong());
             return parts.groups().write(Replica.CATALOGUE, fail);
         }
         return CompletableFuture.completedFuture(reply);

@@ -1,7 +1,5 @@
 package dev.tepui.storage.background.job;
 
-import dev.tepui.storage.task.TaskFailureLog;
-
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -10,6 +8,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.TaskFailureLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +51,6 @@ public final class Jobs {
     private static final int TASKS_MAX = 2;
 
     private static final long END_MAX_MILLIS = 2_000;
-    
 
     /** Something to be done here: a part, or, as part -1, what is left when all parts are done. */
     private record Task(String job, int part) {
@@ -217,7 +215,11 @@ public final class Jobs {
         Pause next = nextPause(task);
         long failingMillis = parts.scheduler().nowMillis() - next.sinceMillis();
         return RetryPolicy.isExhausted(next.failures(), failingMillis, TaskFailureLog.isExpected(failure))
-                ? new JobFailedException("RetriesExhausted", "The job failed " + next.failures() + " times in a row. The last error was: " + failure.getMessage(), failure)
+                ? new JobFailedException(
+                        "RetriesExhausted",
+                        "The job failed " + next.failures() + " times in a row. The last error was: "
+                                + failure.getMessage(),
+                        failure)
                 : null;
     }
 
@@ -237,13 +239,16 @@ public final class Jobs {
 
     private void holdUp(Job job, Task task, RuntimeException failure) {
         Pause pause = nextPause(task);
-pauses.put(task, pause);
+        pauses.put(task, pause);
         LOG.warn(
                 "job held up job={} part={} again_in_ms={} reason={}",
                 job.id(),
                 task.part(),
-                RetryPolicy.pauseMillis(pause.failures()), failure.toString(), TaskFailureLog.isExpected(failure) ? null : failure);
-        Job.Failure reason = new Job.Failure(code(failure), Objects.requireNonNullElse(failure.getMessage(), "unexpected error"));
+                RetryPolicy.pauseMillis(pause.failures()),
+                failure.toString(),
+                TaskFailureLog.isExpected(failure) ? null : failure);
+        Job.Failure reason =
+                new Job.Failure(code(failure), Objects.requireNonNullElse(failure.getMessage(), "unexpected error"));
         if (!Objects.equals(reason, job.failure())) {
             parts.groups().write(Replica.CATALOGUE, new Command.HoldUpJob(job.id(), reason));
         }

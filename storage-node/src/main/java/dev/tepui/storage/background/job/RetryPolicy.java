@@ -1,8 +1,8 @@
 package dev.tepui.storage.background.job;
 
-import java.util.stream.Collectors;
 import dev.tepui.storage.model.catalogue.Job;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Decides when a failed part of a job runs again, and when the job fails instead. Pure. */
 final class RetryPolicy {
@@ -35,10 +35,13 @@ final class RetryPolicy {
 
     /** The failure of a job whose part keeps killing members; null if no part does. */
     static Job.Failure crashLoop(Job job) {
-        Map<Integer, Long> crashes = job.crashes().stream().collect(Collectors.groupingBy(Job.Attempt::part, Collectors.counting()));
+        Map<Integer, Long> crashes =
+                job.crashes().stream().collect(Collectors.groupingBy(Job.Attempt::part, Collectors.counting()));
         return crashes.values().stream().anyMatch(count -> count >= CRASHES_MAX)
-                ? new Job.Failure("MemberCrashed", "Members crashed twice while they processed the same part of this job, so it is not retried."
-                        + " Check the members' logs and memory limit, then start the job again.")
+                ? new Job.Failure(
+                        "MemberCrashed",
+                        "Members crashed twice while they processed the same part of this job, so it is not retried."
+                                + " Check the members' logs and memory limit, then start the job again.")
                 : null;
     }
 }

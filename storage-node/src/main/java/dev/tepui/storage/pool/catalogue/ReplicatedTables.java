@@ -189,7 +189,7 @@ public final class ReplicatedTables implements Tables {
             RestoreSources sources = new RestoreSources(groups, identity, definition);
             GroupLayout layout = groups.layout();
             return sources.begin(source, catalogue, id, job -> {
-                        Reply refusal = resource == null ? null : sources.recentFailure(job, catalogue);
+                        Reply refusal = resource == null ? null : sources.recentFailure(source, job, catalogue);
                         return refusal == null
                                 ? write(new Command.BeginJob(job, declaration))
                                 : CompletableFuture.completedFuture(refusal);

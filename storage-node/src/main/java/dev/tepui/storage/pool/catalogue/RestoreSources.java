@@ -95,14 +95,17 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
                 .max(Comparator.comparingLong(Backup::atMillis));
     }
 
-    /** Why the same items could not be restored a moment ago; null when nothing is known to be wrong. */
-    Reply.Refused recentFailure(Job job, Catalogue catalogue) {
+    /**
+     * Why the same items could not be restored a moment ago; null when nothing is known to be wrong. A source that
+     * names another point in time may be intact, so it is not held back.
+     */
+    Reply.Refused recentFailure(RestoreSource source, Job job, Catalogue catalogue) {
         long since = identity.epochMillis().getAsLong() - PAUSE_MILLIS;
         return catalogue.jobs().values().stream()
                 .filter(other -> other.status() == Job.Status.FAILED
                         && other.endedAtMillis() > since
                         && !other.failure().code().equals(TableRemoval.DELETED.code())
-                        && haveSameSource(job, other))
+                        && haveSameSource(job, other, source.atMillis() == 0))
                 .findFirst()
                 .map(other -> new Reply.Refused(
                         Kind.VALIDATION,
@@ -111,10 +114,11 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
                 .orElse(null);
     }
 
-    private static boolean haveSameSource(Job one, Job other) {
+    private static boolean haveSameSource(Job one, Job other, boolean atAnyTime) {
         return one.work() instanceof Job.Restore wanted
                 && other.work() instanceof Job.Restore failed
-                && wanted.archive().isSameAs(failed.archive());
+                && wanted.archive().isSameAs(failed.archive())
+                && (atAnyTime || wanted.atMillis() == failed.atMillis());
     }
 
     private CompletionStage<Reply> beginOfTable(

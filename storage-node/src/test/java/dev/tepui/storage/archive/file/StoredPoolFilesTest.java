@@ -1,7 +1,5 @@
 package dev.tepui.storage.archive.file;
 
-import dev.tepui.storage.model.changelog.Position;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -82,7 +81,11 @@ class StoredPoolFilesTest {
 
     private static final PoolState NEWER_STATE = new PoolState(
             THEN + 120_000,
-            List.of(new PoolState.RestorableTable(TABLE, new Archive("lost", TABLE.id(), TABLE.continuousBackups().archive(), 2).endingAt(List.of(Position.endOf(7), Position.START)), THEN + 119_000)),
+            List.of(new PoolState.RestorableTable(
+                    TABLE,
+                    new Archive("lost", TABLE.id(), TABLE.continuousBackups().archive(), 2)
+                            .endingAt(List.of(Position.endOf(7), Position.START)),
+                    THEN + 119_000)),
             List.of("lost-before"));
 
     @BeforeAll
@@ -111,7 +114,8 @@ class StoredPoolFilesTest {
     }
 
     @Test
-    void shouldFindWhatALostPoolHasLeft() throws IOException { MemoryObjectStore store = stored("1");
+    void shouldFindWhatALostPoolHasLeft() throws IOException {
+        MemoryObjectStore store = stored("1");
         List<PoolFiles> others = new PoolFiles(store, "new").others();
         assertThat(others).extracting(PoolFiles::pool).containsExactly("lost");
 
@@ -123,7 +127,8 @@ class StoredPoolFilesTest {
 
     @Test
     void shouldRefuseWhatIsDamaged() throws IOException {
-        MemoryObjectStore store = stored("1"); byte[] state = store.get("catalogues/lost").readAllBytes();
+        MemoryObjectStore store = stored("1");
+        byte[] state = store.get("catalogues/lost").readAllBytes();
         state[state.length / 2] ^= 1;
         store.put("catalogues/lost", state);
         assertThatThrownBy(() -> new PoolFiles(store, "lost").state())
@@ -133,7 +138,7 @@ class StoredPoolFilesTest {
     }
 
     private static MemoryObjectStore stored(String layout) throws IOException {
-Path directory = ALL.resolve(layout);
+        Path directory = ALL.resolve(layout);
         MemoryObjectStore store = new MemoryObjectStore();
         try (Stream<Path> files = Files.walk(directory).filter(Files::isRegularFile)) {
             for (Path file : files.toList()) {

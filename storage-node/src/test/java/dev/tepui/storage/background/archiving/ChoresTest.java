@@ -1,10 +1,11 @@
 package dev.tepui.storage.background.archiving;
 
-import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
-import org.junit.jupiter.api.Test;
-import dev.tepui.storage.simulation.VirtualTime;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.simulation.VirtualTime;
+import org.junit.jupiter.api.Test;
 
 class ChoresTest {
     private final ChoreWorld world = new ChoreWorld("pool", new VirtualTime(), new MemoryObjectStore());

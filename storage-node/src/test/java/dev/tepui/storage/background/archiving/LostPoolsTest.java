@@ -1,7 +1,5 @@
 package dev.tepui.storage.background.archiving;
 
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
@@ -11,6 +9,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -81,7 +80,8 @@ class LostPoolsTest {
         }
 
         new StateCleanup(old.parts()).run();
-        List<String> states = store.names().stream().filter(name -> name.contains("/states/")).toList();
+        List<String> states =
+                store.names().stream().filter(name -> name.contains("/states/")).toList();
         store.put(states.getFirst(), new byte[] {1, 2, 3});
 
         assertThat(states).hasSize(10);
@@ -112,8 +112,10 @@ class LostPoolsTest {
         live(old);
         time.pass(LostPools.SILENCE_MILLIS);
         store.put("pools/old/backups/1", new byte[] {1, 2, 3});
-        store.names().stream().filter(name -> name.contains("/states/") || name.equals("catalogues/old")).forEach(name -> store.put(name, new byte[] {1, 2, 3}));
-ChoreWorld young = new ChoreWorld("young", time, store);
+        store.names().stream()
+                .filter(name -> name.contains("/states/") || name.equals("catalogues/old"))
+                .forEach(name -> store.put(name, new byte[] {1, 2, 3}));
+        ChoreWorld young = new ChoreWorld("young", time, store);
         new LostPools(young.parts()).run();
         assertThat(young.catalogue().backups()).containsOnlyKeys("2");
     }

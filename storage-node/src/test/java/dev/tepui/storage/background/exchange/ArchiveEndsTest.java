@@ -54,11 +54,13 @@ class ArchiveEndsTest {
                         reached -> assertThat(reached.archive().ends()).hasSize(pool.count()));
         assertThat(end(later)).isEqualTo(new End.Ahead());
         Job overdue = export("overdue", now + 90_000);
- ArchiveEnds anHourLater = new ArchiveEnds(pool, pool::current, () -> now + 90_000 + 3_600_000);
- anHourLater.of(overdue);
- assertThat(anHourLater.of(overdue)).isInstanceOfSatisfying(End.Unavailable.class, why -> assertThat(why.message()).contains("within an hour"));
+        ArchiveEnds anHourLater = new ArchiveEnds(pool, pool::current, () -> now + 90_000 + 3_600_000);
+        anHourLater.of(overdue);
+        assertThat(anHourLater.of(overdue))
+                .isInstanceOfSatisfying(
+                        End.Unavailable.class, why -> assertThat(why.message()).contains("within an hour"));
 
- recover(false);
+        recover(false);
         assertThat(end(later)).isInstanceOf(End.Unavailable.class);
         assertThat(end(soon)).isInstanceOf(End.Reached.class);
     }

@@ -1,30 +1,29 @@
 package dev.tepui.storage.background.job;
 
-import dev.tepui.storage.model.pool.PoolVersion;
-
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.BeforeEach;
-import dev.tepui.storage.model.command.Command;
-import java.time.Duration;
-import dev.tepui.storage.api.operation.InMemoryPool;
-import dev.tepui.storage.model.catalogue.Job;
-import java.util.Map;
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
-import java.nio.file.Path;
-import dev.tepui.storage.group.consensus.Replica;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
-import dev.tepui.storage.simulation.VirtualTime;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.awaitility.Awaitility.await;
+
+import dev.tepui.storage.api.operation.InMemoryPool;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.VirtualTime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import dev.tepui.storage.pool.placement.Scheduler;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs that cannot succeed end, on the real state machines. */
 class JobRetriesTest {
@@ -40,14 +39,16 @@ class JobRetriesTest {
     @BeforeEach
     void begin() {
         pool.stopBackups(true);
-pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
-        Job job = new Job("job_1", new Job.Import(0, "{}"), 2, new TreeSet<>(), Job.Status.RUNNING, 1, 0, Job.Counts.NONE, null);
+        pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
+        Job job = new Job(
+                "job_1", new Job.Import(0, "{}"), 2, new TreeSet<>(), Job.Status.RUNNING, 1, 0, Job.Counts.NONE, null);
         pool.write(Replica.CATALOGUE, new Command.BeginJob(job, null));
     }
 
     @Test
     void shouldFailAfterAnHourOfOutage() {
-        AtomicInteger attempts = runUntilFailed(new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "no route to the store", null));
+        AtomicInteger attempts = runUntilFailed(
+                new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "no route to the store", null));
 
         assertThat(job().failure().code()).isEqualTo("RetriesExhausted");
         assertThat(job().failure().message()).contains("no route to the store");
@@ -123,9 +124,10 @@ pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
         jobs.start();
         try {
             await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> {
- // The clock stays within reach of the attempts, however slow the machine is.
- fast.millis.updateAndGet(now -> Math.min(now + 60_000, attempts.get() * 240_000L + 60_000));
- return job().status() == Job.Status.FAILED; });
+                // The clock stays within reach of the attempts, however slow the machine is.
+                fast.millis.updateAndGet(now -> Math.min(now + 60_000, attempts.get() * 240_000L + 60_000));
+                return job().status() == Job.Status.FAILED;
+            });
         } finally {
             jobs.close();
             fast.timer.shutdownNow();
@@ -139,7 +141,8 @@ pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
 
     /** Runs tasks on a real thread, by a clock that the test advances. */
     private static final class FastTime implements Scheduler {
-        private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
+        private final ScheduledExecutorService timer =
+                new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
         private final AtomicLong millis = new AtomicLong();
 
         @Override

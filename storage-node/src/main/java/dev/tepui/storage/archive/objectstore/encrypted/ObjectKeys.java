@@ -67,7 +67,9 @@ public final class ObjectKeys {
             KeyRing.Parcel parcel = ring.shared(KEY);
             Named named = new Named(DIRECTORY + id.get() + "/" + parcel.key().id(), parcel.key());
             // Before anything is encrypted with it.
-            if (!isStored(named.name())) { store.put(named.name(), parcel.wrapped()); }
+            if (!isStored(named.name())) {
+                store.put(named.name(), parcel.wrapped());
+            }
             own = named;
         }
         return Optional.of(own);

@@ -13,10 +13,12 @@ import java.util.function.Predicate;
 public final class MemoryObjectStore implements ObjectStore {
     private final ConcurrentNavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     private volatile ObjectStoreException failure;
-private volatile boolean locked;
+    private volatile boolean locked;
 
-/** From now on objects can be neither overwritten nor deleted, as under a bucket's retention policy. */
-public void lock() { locked = true; }
+    /** From now on objects can be neither overwritten nor deleted, as under a bucket's retention policy. */
+    public void lock() {
+        locked = true;
+    }
 
     /** From now on every call fails; null heals. */
     public void failWith(ObjectStoreException failureOrNull) {
@@ -32,7 +34,7 @@ public void lock() { locked = true; }
     public void put(String name, byte[] content) {
         check();
         checkLock(name);
-objects.put(name, content.clone());
+        objects.put(name, content.clone());
     }
 
     @Override
@@ -60,10 +62,14 @@ objects.put(name, content.clone());
     public void delete(String name) {
         check();
         checkLock(name);
-objects.remove(name); }
+        objects.remove(name);
+    }
 
-private void checkLock(String name) { if (locked && objects.containsKey(name)) {
- throw new ObjectStoreException(ObjectStoreException.Kind.DENIED, "object " + name + " is locked", null); } }
+    private void checkLock(String name) {
+        if (locked && objects.containsKey(name)) {
+            throw new ObjectStoreException(ObjectStoreException.Kind.DENIED, "object " + name + " is locked", null);
+        }
+    }
 
     private void check() {
         if (failure != null) {
