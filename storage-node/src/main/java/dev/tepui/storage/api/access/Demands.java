@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.access;
 
+import dev.tepui.storage.api.partiql.ParsedStatement;
 import static dev.tepui.storage.model.identity.Right.CREATE_BACKUP;
 import static dev.tepui.storage.model.identity.Right.CREATE_TABLE;
 import static dev.tepui.storage.model.identity.Right.DELETE_BACKUP;
@@ -295,12 +296,20 @@ final class Demands {
         };
     }
 
-    /** An invalid statement requires nothing: it is rejected for every caller. */
+    /**
+     * An invalid statement requires nothing, because it is rejected for every caller. The exception is one that names
+     * an index: its error reveals the key schema of the index, so it requires the permission to read that.
+     */
     private List<Demand> statements(List<CompiledStatement> statements) {
-        return statements.stream()
-                .filter(CompiledStatement::isValid)
-                .map(compiled -> statement(compiled.statement()))
-                .toList();
+        List<Demand> demands = new ArrayList<>();
+        for (CompiledStatement compiled : statements) {
+            if (compiled.isValid()) {
+                demands.add(statement(compiled.statement()));
+            } else if (compiled.namedIndex() instanceof ParsedStatement.NamedIndex(String table, String index)) {
+                demands.add(item("ExecuteStatement", ItemPlan.Kind.READ, path(nameOf(table), index)));
+            }
+        }
+        return demands;
     }
 
     private Demand statement(Statement statement) {

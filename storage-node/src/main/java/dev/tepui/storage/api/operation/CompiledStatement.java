@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.operation;
 
+import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.api.partiql.ParsedStatement;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.model.expression.ExpressionException;
@@ -47,7 +48,7 @@ public final class CompiledStatement {
         return request.shape().member("Statement") == null ? List.of() : List.of(new CompiledStatement(request));
     }
 
-    /** Whether it has compiled. An invalid statement is rejected before any table is looked up. */
+    /** Whether it has compiled. An invalid statement causes no table lookup, except that of {@link #namedIndex}. */
     public boolean isValid() {
         return failure == null;
     }
@@ -58,6 +59,17 @@ public final class CompiledStatement {
             throw failure;
         }
         return statement;
+    }
+
+    /**
+     * Returns the index that the statement addresses if its syntax and parameters are valid, otherwise null. The error
+     * for an invalid statement depends on the key schema of this index.
+     */
+    public ParsedStatement.NamedIndex namedIndex() {
+        ParsedStatement.NamedIndex index = parsed == null ? null : parsed.namedIndex();
+        return index != null && text.problem() == null && parsed.parameterCount() == text.parameters().size() && TableName.isValid(TableName.resolve(index.table()))
+                ? index
+                : null;
     }
 
     /** The syntax tree; throws DynamoDB's error if the text has a syntax error. */

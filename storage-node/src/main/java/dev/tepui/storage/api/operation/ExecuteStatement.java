@@ -19,8 +19,12 @@ final class ExecuteStatement implements Operation {
 
     @Override
     public CompletionStage<Answer> handle(Call call) {
-        Structure request = call.request();
         CompiledStatement compiled = call.statements().getFirst();
+        return MultiAttributeKeys.check(call, reader.tables(), compiled).thenCompose(checked -> execute(call, compiled));
+    }
+
+    private CompletionStage<Answer> execute(Call call, CompiledStatement compiled) {
+        Structure request = call.request();
         StatementText text = compiled.text();
         Capacity capacity = Capacity.of(request);
         Statement statement = compiled.statement();

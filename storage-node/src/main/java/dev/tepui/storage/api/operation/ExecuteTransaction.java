@@ -59,15 +59,31 @@ final class ExecuteTransaction implements Operation {
 
     @Override
     public CompletionStage<Answer> handle(Call call) {
-        List<Structure> requests = call.request().structures("TransactStatements");
         List<CompiledStatement> compiled = call.statements();
-        List<ParsedStatement> parsed = parse(compiled);
+        boolean isRead = parse(compiled).get(0).isRead();
+        CompletionStage<Void> checked = CompletableFuture.completedFuture(null);
+        for (int i = 0; i < compiled.size(); i++) {
+            int number = i;
+            checked = checked.thenCompose(earlier -> checkIndex(call, number, compiled.get(number)));
+        }
+        return checked.thenCompose(all -> execute(call, compiled, isRead));
+    }
+
+    private CompletionStage<Void> checkIndex(Call call, int number, CompiledStatement statement) {
+        return MultiAttributeKeys.areUsedBy(call, reader.tables(), statement).thenAccept(areUsed -> {
+            if (areUsed) {
+                throw refused(number, MultiAttributeKeys.UNSUPPORTED);
+            }
+        });
+    }
+
+    private CompletionStage<Answer> execute(Call call, List<CompiledStatement> compiled, boolean isRead) {
+        List<Structure> requests = call.request().structures("TransactStatements");
         List<Statement> statements = new ArrayList<>();
-        for (int i = 0; i < parsed.size(); i++) {
+        for (int i = 0; i < compiled.size(); i++) {
             statements.add(statement(i, compiled.get(i)));
         }
-        CompletionStage<Answer> answer =
-                parsed.get(0).isRead() ? read(call, statements) : write(call, requests, statements);
+        CompletionStage<Answer> answer = isRead ? read(call, statements) : write(call, requests, statements);
         return answer.exceptionallyCompose(failure -> isNoTable(failure)
                 ? withoutTables(call, statements, failure)
                 : CompletableFuture.failedFuture(failure));
@@ -152,6 +168,8 @@ final class ExecuteTransaction implements Operation {
     }
 
     private static Statement statement(int number, CompiledStatement compiled) {
+        // DynamoDB validates parameter values with the request, so their errors do not name the statement.
+        compiled.text().checkParameters();
         try {
             Statement statement = compiled.statement();
             StatementText.tableOf(statement);

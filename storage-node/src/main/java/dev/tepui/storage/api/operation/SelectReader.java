@@ -39,9 +39,7 @@ record SelectReader(TableLookup tables, Groups groups) {
             table.checkHasOrder(select.index(), "Scan");
             IndexAccess index = table.index(select.index(), NO_INDEX);
             if (index.keys().areComposite()) {
-                throw ApiError.validation(
-                        "PartiQL statements cannot be executed on tables with multi-attribute HASH keys"
-                                + " or multi-attribute RANGE keys.");
+                throw MultiAttributeKeys.UNSUPPORTED;
             }
             if (asked.consistent() && index.kind() == IndexAccess.Kind.GLOBAL) {
                 throw ApiError.validation("Strongly consistent read is not supported on Global Secondary Indexes");

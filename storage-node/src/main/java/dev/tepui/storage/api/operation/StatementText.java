@@ -50,10 +50,15 @@ record StatementText(String text, List<AttributeValue> parameters, String proble
      * @throws dev.tepui.storage.model.expression.ExpressionException with DynamoDB's text
      */
     Statement read(ParsedStatement parsed) {
+        checkParameters();
+        return parsed.with(parameters);
+    }
+
+    /** Rejects a parameter that is not a valid attribute value. */
+    void checkParameters() {
         if (problem != null) {
             throw ApiError.validation(problem);
         }
-        return parsed.with(parameters);
     }
 
     /**

@@ -137,7 +137,7 @@ record TransactReader(TableLookup tables, Groups groups, Transactions transactio
         }
         TransactWriter.checkDistinct(keys.stream());
         if (keys.size() < wanted.size()) {
-            throw ApiError.transactionCanceled(reasons);
+            throw TransactWriter.invalidAction(reasons);
         }
         return keys;
     }

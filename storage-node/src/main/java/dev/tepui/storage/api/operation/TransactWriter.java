@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.operation;
 
+import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
@@ -116,7 +117,7 @@ record TransactWriter(TableLookup tables, Groups groups, Transactions transactio
         }
         checkDistinct(placed.stream().map(action -> action.command().write().key()));
         if (placed.size() < actions.size()) {
-            throw ApiError.transactionCanceled(reasons);
+            throw invalidAction(reasons);
         }
         long bytes = placed.stream()
                 .mapToLong(action -> payloadBytes(action.command()))
@@ -125,6 +126,17 @@ record TransactWriter(TableLookup tables, Groups groups, Transactions transactio
             throw ApiError.validation("Transaction payload size cannot exceed 4MB. Payload Size: " + bytes);
         }
         return placed;
+    }
+
+    /** Cancels a transaction whose actions do not all fit their tables. As in DynamoDB, only the first is reported. */
+    static ApiError invalidAction(List<CancellationReason> reasons) {
+        List<CancellationReason> reported = new ArrayList<>();
+        boolean isReported = false;
+        for (CancellationReason reason : reasons) {
+            reported.add(isReported ? CancellationReason.NONE : reason);
+            isReported |= !reason.equals(CancellationReason.NONE);
+        }
+        return ApiError.transactionCanceled(reported);
     }
 
     /** Refuses a transaction that names an item twice. */
@@ -205,7 +217,8 @@ record TransactWriter(TableLookup tables, Groups groups, Transactions transactio
             case Reply.ConditionFailed(var item) -> action.conditionFailed(item);
             case Reply.TransactionConflict() -> CancellationReason.conflict();
             case Reply.Refused(var kind, var message)
-            when kind == Reply.Refused.Kind.VALIDATION -> CancellationReason.validation(message);
+            when kind == Reply.Refused.Kind.VALIDATION -> CancellationReason.validation(
+message.equals(ItemSize.NESTING_EXCEEDED) ? ItemSize.ITEM_TOO_DEEP : message);
             case Reply.Refused(var kind, var message)
             when kind == Reply.Refused.Kind.ITEM_COLLECTION_SIZE_LIMIT ->
                 new CancellationReason("ItemCollectionSizeLimitExceeded", message, null);

@@ -139,7 +139,7 @@ record Literals(Reading reading) {
 
     private AttributeValue container(LiteralContext literal, String place, int inside) {
         if (inside >= ItemSize.NESTING_MAX) {
-            throw new ExpressionException("Nesting Levels have exceeded supported limits");
+            throw new ExpressionException(ItemSize.NESTING_EXCEEDED);
         }
         if (literal.list() != null) {
             List<AttributeValue> elements = new ArrayList<>();

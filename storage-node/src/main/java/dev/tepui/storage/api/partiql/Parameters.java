@@ -18,15 +18,17 @@ final class Parameters {
      * @throws ExpressionException when there are more or fewer than question marks
      */
     Parameters(List<Token> tokens, List<AttributeValue> values) {
-        List<Token> marks = tokens.stream()
-                .filter(token -> token.getType() == PartiQLLexer.PARAMETER)
-                .toList();
+        List<Token> marks = tokens.stream().filter(Parameters::isMark).toList();
         if (marks.size() != values.size()) {
             throw new ExpressionException("Number of parameters in request and statement don't match.");
         }
         for (int i = 0; i < marks.size(); i++) {
             byToken.put(marks.get(i).getTokenIndex(), values.get(i));
         }
+    }
+
+    static boolean isMark(Token token) {
+        return token.getType() == PartiQLLexer.PARAMETER;
     }
 
     /** The value for a question mark. */

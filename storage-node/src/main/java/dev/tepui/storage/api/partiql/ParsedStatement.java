@@ -22,6 +22,23 @@ public final class ParsedStatement {
     }
 
     /**
+     * The secondary index that a statement addresses.
+     *
+     * @param table the table's name or ARN as written; not validated
+     */
+    public record NamedIndex(String table, String index) {}
+
+    /** Returns the index that the statement addresses, also if it does not compile. Null if it addresses none. */
+    public NamedIndex namedIndex() {
+        return StatementCompiler.namedIndex(tree);
+    }
+
+    /** Counts the question marks. */
+    public long parameterCount() {
+        return tokens.stream().filter(Parameters::isMark).count();
+    }
+
+    /**
      * What it says.
      *
      * @param parameters in place of the question marks, in order

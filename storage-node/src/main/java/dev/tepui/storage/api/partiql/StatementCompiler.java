@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.partiql;
 
+import dev.tepui.storage.api.partiql.ParsedStatement.NamedIndex;
 import dev.tepui.storage.api.partiql.Statement.Returning;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.AliasContext;
 import dev.tepui.storage.api.partiql.grammar.PartiQLParser.ColumnContext;
@@ -55,6 +56,33 @@ final class StatementCompiler {
             throw unsupported(creates ? "CreateTable" : "DropTable");
         }
         return exists(context.condition());
+    }
+
+    /** See {@link ParsedStatement#namedIndex}. */
+    static NamedIndex namedIndex(StatementContext context) {
+        TargetContext target = target(context);
+        if (target == null
+                || target.symbol().size() != 2
+                || target.symbol().stream().anyMatch(symbol -> symbol.getText().equals("\"\""))) {
+            return null;
+        }
+        return new NamedIndex(Reading.name(target.symbol(0)), Reading.name(target.symbol(1)));
+    }
+
+    private static TargetContext target(StatementContext context) {
+        if (context.insert() != null) {
+            return context.insert().target();
+        }
+        if (context.update() != null) {
+            return context.update().target();
+        }
+        if (context.delete() != null) {
+            return context.delete().target();
+        }
+        SignedContext alone = context.condition() == null ? null : Reading.signed(context.condition());
+        boolean isExists = alone != null && alone.primary().exists() != null;
+        SelectContext select = isExists ? alone.primary().exists().select() : context.select();
+        return select == null ? null : select.source(0).target();
     }
 
     /** What stands alone must be EXISTS. */

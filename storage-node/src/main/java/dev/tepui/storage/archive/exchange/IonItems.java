@@ -168,7 +168,7 @@ final class IonItems implements ItemReader {
 
     private static int deeper(int depth) {
         if (depth >= ItemSize.NESTING_MAX) {
-            throw new RefusedException("Nesting Levels have exceeded supported limits");
+            throw new RefusedException(ItemSize.NESTING_EXCEEDED);
         }
         return depth + 1;
     }

@@ -23,7 +23,6 @@ public final class UpdateEvaluator {
             "The provided expression refers to an attribute that does not exist in the item";
     private static final String NO_SUCH_PLACE =
             "The document path provided in the update expression is invalid for update";
-    private static final String TOO_DEEP = "Nesting Levels have exceeded supported limits";
 
     private final List<Update.Action> actions;
     /** As it was before the update: all values are computed from it. */
@@ -153,7 +152,7 @@ public final class UpdateEvaluator {
     /** A map or list takes a level for itself and one for what it holds. */
     private static void checkLevel(int level) {
         if (level >= ItemSize.NESTING_MAX) {
-            throw new ExpressionException(TOO_DEEP);
+            throw new ExpressionException(ItemSize.NESTING_EXCEEDED);
         }
     }
 

@@ -33,6 +33,12 @@ public final class ItemSize {
     /** Levels of maps and lists that hold each other, the item itself among them. Source: DynamoDB's limits. */
     public static final int NESTING_MAX = 32;
 
+    /** DynamoDB's message for the result of an update or a literal that is nested too deeply. */
+    public static final String NESTING_EXCEEDED = "Nesting Levels have exceeded supported limits";
+
+    /** The long form of that message, for values in a request and for cancellation reasons. */
+    public static final String ITEM_TOO_DEEP = NESTING_EXCEEDED + ": Attributes in the item have nested levels beyond supported limit";
+
     /** The overhead of a list or map. */
     public static final int CONTAINER_BYTES = 3;
 

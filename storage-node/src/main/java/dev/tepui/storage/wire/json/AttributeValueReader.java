@@ -45,8 +45,6 @@ final class AttributeValueReader {
             "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes";
     private static final String SEVERAL = "Supplied AttributeValue has more than one datatypes set, "
             + "must contain exactly one of the supported datatypes";
-    static final String TOO_DEEP = "Nesting Levels have exceeded supported limits: "
-            + "Attributes in the item have nested levels beyond supported limit";
 
     // Values without content are shared: a list can have hundreds of thousands of them.
     private static final AttributeValue NULL = new AttributeValue.Null();
@@ -142,7 +140,7 @@ final class AttributeValueReader {
             case "M", "L" -> {
                 levels = Math.max(levels, outside + 1);
                 if (outside == room) {
-                    refuse(TOO_DEEP, null);
+                    refuse(ItemSize.ITEM_TOO_DEEP, null);
                 }
                 limit.add(ItemSize.CONTAINER_BYTES);
                 yield type.equals("M") ? readMap(parser, outside + 1, room) : readList(parser, outside + 1, room);

@@ -400,7 +400,7 @@ public final class RequestReader {
         private String inWordsOf(String member, String problem) {
             return tooDeepFor == null || !member.equals(EXPRESSION_VALUES)
                     ? problem
-                    : "ExpressionAttributeValues contains invalid value: " + AttributeValueReader.TOO_DEEP + " for key "
+                    : "ExpressionAttributeValues contains invalid value: " + ItemSize.ITEM_TOO_DEEP + " for key "
                             + tooDeepFor;
         }
     }
