@@ -31,6 +31,9 @@ class DeleteTableTest {
         client.waiter().waitUntilTableNotExists(request -> request.tableName(table), DynamoDbClients::quickly);
 
         assertThat(response.tableDescription().tableName()).isEqualTo(table);
+        assertThat(response.tableDescription().hasKeySchema()).isFalse();
+        assertThat(response.tableDescription().hasAttributeDefinitions()).isFalse();
+        assertThat(response.tableDescription().creationDateTime()).isNull();
         assertThat(client.listTablesPaginator().tableNames()).doesNotContain(table);
         client.createTable(request -> {
             request.tableName(table).billingMode("PAY_PER_REQUEST");

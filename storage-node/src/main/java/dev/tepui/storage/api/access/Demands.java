@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.access;
 
-import dev.tepui.storage.api.partiql.ParsedStatement;
 import static dev.tepui.storage.model.identity.Right.CREATE_BACKUP;
 import static dev.tepui.storage.model.identity.Right.CREATE_TABLE;
 import static dev.tepui.storage.model.identity.Right.DELETE_BACKUP;
@@ -16,6 +15,7 @@ import static dev.tepui.storage.model.identity.Right.WRITE_ITEMS;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.CompiledStatement;
 import dev.tepui.storage.api.operation.ItemPlan;
+import dev.tepui.storage.api.partiql.ParsedStatement;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.api.stream.StreamOperations;
 import dev.tepui.storage.model.identity.Principal;

@@ -113,7 +113,8 @@ final class BatchExecuteStatement implements Operation {
      */
     private CompletionStage<Optional<ItemKey>> key(Call call, CompiledStatement part) {
         return attempt(
-                call, part,
+                call,
+                part,
                 statement -> tables.withTables(call, List.of(StatementText.tableOf(statement)), found -> {
                     TableAccess table = found.get(0);
                     ItemKey key = statement instanceof Statement.Select select
@@ -143,7 +144,8 @@ final class BatchExecuteStatement implements Operation {
     private CompletionStage<Response> execute(
             Call call, CompiledStatement part, Optional<ItemKey> key, Capacity capacity) {
         return attempt(
-                call, part,
+                call,
+                part,
                 statement -> statement instanceof Statement.Select select
                         ? read(call, select, part.request())
                         : writer.write(call, statement, asked(part, capacity))
@@ -156,9 +158,13 @@ final class BatchExecuteStatement implements Operation {
     }
 
     /** What is a client's mistake, or a group's failure, is an outcome; a denial or a bug fails the batch. */
-    private <T> CompletionStage<T> attempt(Call call,
-            CompiledStatement part, Function<Statement, CompletionStage<T>> work, Function<ApiError, T> failed) {
-        CompletionStage<T> attempt = MultiAttributeKeys.check(call, tables, part).thenCompose(checked -> work.apply(part.statement()));
+    private <T> CompletionStage<T> attempt(
+            Call call,
+            CompiledStatement part,
+            Function<Statement, CompletionStage<T>> work,
+            Function<ApiError, T> failed) {
+        CompletionStage<T> attempt =
+                MultiAttributeKeys.check(call, tables, part).thenCompose(checked -> work.apply(part.statement()));
         return attempt.exceptionallyCompose(failure -> Failures.toApiError(failure)
                 .filter(error -> !error.type().isAboutAccess())
                 .<CompletionStage<T>>map(error -> CompletableFuture.completedFuture(failed.apply(error)))

@@ -1,10 +1,10 @@
 package dev.tepui.storage.api.operation;
 
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.api.partiql.ParsedStatement;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
 
@@ -67,7 +67,10 @@ public final class CompiledStatement {
      */
     public ParsedStatement.NamedIndex namedIndex() {
         ParsedStatement.NamedIndex index = parsed == null ? null : parsed.namedIndex();
-        return index != null && text.problem() == null && parsed.parameterCount() == text.parameters().size() && TableName.isValid(TableName.resolve(index.table()))
+        return index != null
+                        && text.problem() == null
+                        && parsed.parameterCount() == text.parameters().size()
+                        && TableName.isValid(TableName.resolve(index.table()))
                 ? index
                 : null;
     }

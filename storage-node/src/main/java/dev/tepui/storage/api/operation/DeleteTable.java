@@ -32,7 +32,7 @@ final class DeleteTable implements Operation {
                         replicas.tellGone(table, call.fence());
                         return out -> {
                             out.beginObject().name("TableDescription");
-                            description.write(out, deleted, "DELETING", TableDescription.Statistics.NONE);
+                            description.writeDeleted(out, deleted);
                             out.endObject();
                         };
                     });

@@ -20,7 +20,8 @@ final class ExecuteStatement implements Operation {
     @Override
     public CompletionStage<Answer> handle(Call call) {
         CompiledStatement compiled = call.statements().getFirst();
-        return MultiAttributeKeys.check(call, reader.tables(), compiled).thenCompose(checked -> execute(call, compiled));
+        return MultiAttributeKeys.check(call, reader.tables(), compiled)
+                .thenCompose(checked -> execute(call, compiled));
     }
 
     private CompletionStage<Answer> execute(Call call, CompiledStatement compiled) {

@@ -34,7 +34,8 @@ final class MultiAttributeKeys {
         return tables.withTables(
                         call,
                         List.of(TableName.resolve(table)),
-                        found -> CompletableFuture.completedFuture(found.get(0).index(index).keys().areComposite()))
+                        found -> CompletableFuture.completedFuture(
+                                found.get(0).index(index).keys().areComposite()))
                 .exceptionallyCompose(failure -> isUnreadable(failure)
                         ? CompletableFuture.completedFuture(false)
                         : CompletableFuture.failedFuture(failure));

@@ -126,8 +126,24 @@ public final class TableDescription {
         TableDefinitionJson.writeKeySchema(out, definition);
         out.member("TableStatus", status);
         out.name("CreationDateTime").epochSeconds(table.createdAtMillis());
+        writeSummary(out, table, statistics.of(table.number()));
+        writeLocalIndexes(out, table, statistics);
+        writeGlobalIndexes(out, table, statistics);
+        writeVectorIndexes(out, table, statistics);
+        writeSettings(out, table, restoreOrNull);
+        out.endObject();
+    }
+
+    /** Writes the description that DeleteTable returns. As in DynamoDB, it has no schema, indexes or creation time. */
+    void writeDeleted(JsonOutput out, Table table) {
+        out.beginObject().member("TableName", table.name()).member("TableStatus", "DELETING");
+        writeSummary(out, table, Size.NONE);
+        writeSettings(out, table, null);
+        out.endObject();
+    }
+
+    private void writeSummary(JsonOutput out, Table table, Size size) {
         writeProvisioned(out, table);
-        Size size = statistics.of(table.number());
         out.member("TableSizeBytes", size.bytes());
         out.member("ItemCount", size.items());
         out.member("TableArn", arn(table));
@@ -135,9 +151,10 @@ public final class TableDescription {
             out.member("TableId", table.id());
         }
         writeBillingMode(out, table);
-        writeLocalIndexes(out, table, statistics);
-        writeGlobalIndexes(out, table, statistics);
-        writeVectorIndexes(out, table, statistics);
+    }
+
+    private void writeSettings(JsonOutput out, Table table, RestoreSummary restoreOrNull) {
+        TableDefinition definition = table.definition();
         writeStream(out, table);
         if (restoreOrNull != null) {
             restoreOrNull.write(out);
@@ -153,7 +170,6 @@ public final class TableDescription {
         CapacityJson.writeOnDemand(out, definition.options().onDemandThroughput());
         ReplicasDescription.writeWarm(out, definition.warmThroughput());
         ReplicasDescription.write(out, table);
-        out.endObject();
     }
 
     private void writeProvisioned(JsonOutput out, Table table) {

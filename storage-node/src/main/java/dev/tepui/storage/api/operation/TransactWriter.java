@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.operation;
 
-import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
@@ -8,6 +7,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.transaction.Transactions;
 import dev.tepui.storage.pool.transaction.WriteOutcome;
@@ -217,8 +217,9 @@ record TransactWriter(TableLookup tables, Groups groups, Transactions transactio
             case Reply.ConditionFailed(var item) -> action.conditionFailed(item);
             case Reply.TransactionConflict() -> CancellationReason.conflict();
             case Reply.Refused(var kind, var message)
-            when kind == Reply.Refused.Kind.VALIDATION -> CancellationReason.validation(
-message.equals(ItemSize.NESTING_EXCEEDED) ? ItemSize.ITEM_TOO_DEEP : message);
+            when kind == Reply.Refused.Kind.VALIDATION ->
+                CancellationReason.validation(
+                        message.equals(ItemSize.NESTING_EXCEEDED) ? ItemSize.ITEM_TOO_DEEP : message);
             case Reply.Refused(var kind, var message)
             when kind == Reply.Refused.Kind.ITEM_COLLECTION_SIZE_LIMIT ->
                 new CancellationReason("ItemCollectionSizeLimitExceeded", message, null);

@@ -37,7 +37,8 @@ public final class ItemSize {
     public static final String NESTING_EXCEEDED = "Nesting Levels have exceeded supported limits";
 
     /** The long form of that message, for values in a request and for cancellation reasons. */
-    public static final String ITEM_TOO_DEEP = NESTING_EXCEEDED + ": Attributes in the item have nested levels beyond supported limit";
+    public static final String ITEM_TOO_DEEP =
+            NESTING_EXCEEDED + ": Attributes in the item have nested levels beyond supported limit";
 
     /** The overhead of a list or map. */
     public static final int CONTAINER_BYTES = 3;
