@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * forbidden item or attribute, and forbidden data must not change. Backticks stand for double quotes.
  */
 class PolicyIsolationPropertyTest {
-    private static final int ROUNDS = 50;
+    private static final int ROUNDS = 80;
     private static final int REQUESTS_PER_ROUND = 25;
 
     private static final String ALLOW_OWN_ITEMS = """

@@ -63,7 +63,7 @@ final class RandomItemRequests {
 
     Request partiql() {
         Supplier<String> single = random.nextBoolean() ? () -> statement(select("")) : () -> statement(write());
-        return switch (random.nextInt(6)) {
+        return switch (random.nextInt(7)) {
             case 0, 1 ->
                 request(
                         "ExecuteStatement",
@@ -188,10 +188,12 @@ final class RandomItemRequests {
                 "UPDATE %s REMOVE %s WHERE %s".formatted(tableName(), attribute(), where));
     }
 
-    /** Sometimes starts with another condition on the partition key, which a planner could mistake for the key. */
+    /** Sometimes starts with a condition on the other partition, which a planner could mistake for the key. */
     private String wholeKey() {
-        return oneOf("", "", "pk IN ['" + owner() + "'] AND ")
-                + "pk = '%s' AND sk = '%s'".formatted(owner(), oneOf("1", "2"));
+        String conflicting = oneOf(
+                "pk IN ['ada'] AND pk = 'bob'", "pk IN ['ada'] AND pk = 'bob'", "pk IN ['bob'] AND pk = 'ada'");
+        String plain = "pk = '" + owner() + "'";
+        return oneOf(plain, plain, conflicting) + " AND sk = '" + oneOf("1", "2") + "'";
     }
 
     private String predicate() {
