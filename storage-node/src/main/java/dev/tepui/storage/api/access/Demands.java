@@ -15,6 +15,7 @@ import static dev.tepui.storage.model.identity.Right.WRITE_ITEMS;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.CompiledStatement;
 import dev.tepui.storage.api.operation.ItemPlan;
+import dev.tepui.storage.api.operation.ItemPlan.Kind;
 import dev.tepui.storage.api.partiql.ParsedStatement;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.api.stream.StreamOperations;
@@ -89,7 +90,15 @@ final class Demands {
     /** What the execution of a compiled plan requires. */
     Demand of(String operation, ItemPlan plan) {
         String table = plan.table().name();
-        Demand demand = item(operation, plan.kind(), path(table, plan.index()));
+        String path = path(table, plan.index());
+        Demand demand;
+        if (PARTIQL.contains(operation)) {
+            demand = statement(plan.kind(), path);
+        } else if (TRANSACTIONS.contains(operation)) {
+            demand = transactionAction(plan.kind(), path);
+        } else {
+            demand = demand(DYNAMODB + operation, path, plan.kind() == Kind.READ ? READ_ITEMS : WRITE_ITEMS);
+        }
         return new Demand(demand.action(), demand.resource(), table, demand.right(), plan);
     }
 
@@ -98,21 +107,23 @@ final class Demands {
         return planned.contains(operation);
     }
 
-    /** Statements, and the actions of a transaction, are authorized by what they do. */
-    private Demand item(String operation, ItemPlan.Kind kind, String path) {
-        boolean isPartiql = PARTIQL.contains(operation);
-        if (!isPartiql && !TRANSACTIONS.contains(operation)) {
-            return demand(DYNAMODB + operation, path, kind == ItemPlan.Kind.READ ? READ_ITEMS : WRITE_ITEMS);
-        }
-        String action = switch (kind) {
-            case READ -> isPartiql ? "PartiQLSelect" : "GetItem";
-            case CHECK -> isPartiql ? "PartiQLSelect" : "ConditionCheckItem";
-            case PUT -> isPartiql ? "PartiQLInsert" : "PutItem";
-            case UPDATE -> isPartiql ? "PartiQLUpdate" : "UpdateItem";
-            case DELETE -> isPartiql ? "PartiQLDelete" : "DeleteItem";
+    private Demand transactionAction(Kind kind, String path) {
+        return switch (kind) {
+            case READ -> demand("dynamodb:GetItem", path, READ_ITEMS);
+            case CHECK -> demand("dynamodb:ConditionCheckItem", path, READ_ITEMS);
+            case PUT -> demand("dynamodb:PutItem", path, WRITE_ITEMS);
+            case UPDATE -> demand("dynamodb:UpdateItem", path, WRITE_ITEMS);
+            case DELETE -> demand("dynamodb:DeleteItem", path, WRITE_ITEMS);
         };
-        boolean reads = kind == ItemPlan.Kind.READ || kind == ItemPlan.Kind.CHECK;
-        return demand(DYNAMODB + action, path, reads ? READ_ITEMS : WRITE_ITEMS);
+    }
+
+    private Demand statement(Kind kind, String path) {
+        return switch (kind) {
+            case READ, CHECK -> demand("dynamodb:PartiQLSelect", path, READ_ITEMS);
+            case PUT -> demand("dynamodb:PartiQLInsert", path, WRITE_ITEMS);
+            case UPDATE -> demand("dynamodb:PartiQLUpdate", path, WRITE_ITEMS);
+            case DELETE -> demand("dynamodb:PartiQLDelete", path, WRITE_ITEMS);
+        };
     }
 
     private void items() {
@@ -306,7 +317,7 @@ final class Demands {
             if (compiled.isValid()) {
                 demands.add(statement(compiled.statement()));
             } else if (compiled.namedIndex() instanceof ParsedStatement.NamedIndex(String table, String index)) {
-                demands.add(item("ExecuteStatement", ItemPlan.Kind.READ, path(nameOf(table), index)));
+                demands.add(statement(Kind.READ, path(nameOf(table), index)));
             }
         }
         return demands;
@@ -314,13 +325,13 @@ final class Demands {
 
     private Demand statement(Statement statement) {
         String table = nameOf(statement.table());
-        String operation = "ExecuteStatement";
+
         return switch (statement) {
-            case Statement.Select select -> item(operation, ItemPlan.Kind.READ, path(table, select.index()));
-            case Statement.Exists(var select) -> item(operation, ItemPlan.Kind.CHECK, path(table, select.index()));
-            case Statement.Insert ignored -> item(operation, ItemPlan.Kind.PUT, table);
-            case Statement.Change ignored -> item(operation, ItemPlan.Kind.UPDATE, table);
-            case Statement.Delete ignored -> item(operation, ItemPlan.Kind.DELETE, table);
+            case Statement.Select select -> statement(Kind.READ, path(table, select.index()));
+            case Statement.Exists(var select) -> statement(Kind.CHECK, path(table, select.index()));
+            case Statement.Insert ignored -> statement(Kind.PUT, table);
+            case Statement.Change ignored -> statement(Kind.UPDATE, table);
+            case Statement.Delete ignored -> statement(Kind.DELETE, table);
         };
     }
 

@@ -190,8 +190,8 @@ final class RandomItemRequests {
 
     /** Sometimes starts with a condition on the other partition, which a planner could mistake for the key. */
     private String wholeKey() {
-        String conflicting = oneOf(
-                "pk IN ['ada'] AND pk = 'bob'", "pk IN ['ada'] AND pk = 'bob'", "pk IN ['bob'] AND pk = 'ada'");
+        String conflicting =
+                oneOf("pk IN ['ada'] AND pk = 'bob'", "pk IN ['ada'] AND pk = 'bob'", "pk IN ['bob'] AND pk = 'ada'");
         String plain = "pk = '" + owner() + "'";
         return oneOf(plain, plain, conflicting) + " AND sk = '" + oneOf("1", "2") + "'";
     }
