@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -63,7 +64,7 @@ class DefaultHeapProcessTest {
                 "{\"authentication\":\"Observe\",\"sessionKeys\":[{\"number\":1,\"key\":\"" + sessionKey + "\"}]}");
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         node = new NodeProcess(root, "a-0", ADDRESS)
-                .with("TEPUI_ACCELERATOR", "true")
+                .with("TEPUI_ACCELERATOR", "true").with("TEPUI_GROUPS", "24")
                 .with("TEPUI_ACCESS_FILE", access.toString())
                 .with("TEPUI_OBJECT_STORE", "file://" + Files.createDirectories(root.resolve("objects")))
                 .start();
@@ -207,6 +208,34 @@ class DefaultHeapProcessTest {
 
         assertThat(call("TransactWriteItems", "{\"TransactItems\":[" + actions + "]}"))
                 .contains(THROTTLED, "Split it");
+    }
+
+    @Test
+    void shouldExecuteAFullTransactionOfLongStatements() {
+        String statements = each(
+                100,
+                id -> "{\"Statement\":\"INSERT INTO heap VALUE {'id':'s" + id + "','v':[" + times(4000, "1") + "]}\"}");
+
+        assertThat(call("ExecuteTransaction", "{\"TransactStatements\":[" + statements + "]}"))
+                .contains("Responses");
+    }
+
+    @Test
+    void shouldUpdateAndProjectStoredItemsOfTinyElementsInAllGroupsAtOnce() {
+        String value = nestedMaps(3200);
+        List<String> keys = new ArrayList<>();
+        for (int id = 500; id < 532; id++) {
+            assertThat(call("PutItem", "{" + TABLE + ",\"Item\":" + item(id, value) + "}")).isEqualTo("{}");
+            keys.add("{" + TABLE + ",\"Key\":{\"id\":{\"S\":\"" + id + "\"}},");
+        }
+
+        List<CompletableFuture<String>> responses = keys.stream()
+                .flatMap(key -> Stream.of(
+                        send("UpdateItem", gzip(key + "\"UpdateExpression\":\"SET w = id\"}")),
+                        send("GetItem", gzip(key + "\"ProjectionExpression\":\"id\"}"))))
+                .toList();
+
+        assertThat(responses.stream().map(CompletableFuture::join)).noneMatch(response -> response.contains("Validation"));
     }
 
     @Test

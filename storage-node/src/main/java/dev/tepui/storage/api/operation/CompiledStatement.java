@@ -15,7 +15,11 @@ import java.util.List;
 public final class CompiledStatement {
     private final Structure request;
     private final StatementText text;
-    private final ParsedStatement parsed;
+
+    /** Null after a syntax error. The syntax tree is not kept, because it takes megabytes for a long statement. */
+    private final Boolean isRead;
+
+    private final ParsedStatement.NamedIndex index;
     private final Statement statement;
     private final RuntimeException failure;
 
@@ -31,7 +35,10 @@ public final class CompiledStatement {
         } catch (ApiError | ExpressionException invalid) {
             rejection = invalid;
         }
-        this.parsed = syntax;
+        this.isRead = syntax == null ? null : syntax.isRead();
+        this.index = syntax != null && text.problem() == null && syntax.parameterCount() == text.parameters().size()
+                ? syntax.namedIndex()
+                : null;
         this.statement = compiled;
         this.failure = rejection;
     }
@@ -66,21 +73,15 @@ public final class CompiledStatement {
      * for an invalid statement depends on the key schema of this index.
      */
     public ParsedStatement.NamedIndex namedIndex() {
-        ParsedStatement.NamedIndex index = parsed == null ? null : parsed.namedIndex();
-        return index != null
-                        && text.problem() == null
-                        && parsed.parameterCount() == text.parameters().size()
-                        && TableName.isValid(TableName.resolve(index.table()))
-                ? index
-                : null;
+        return index != null && TableName.isValid(TableName.resolve(index.table())) ? index : null;
     }
 
-    /** The syntax tree; throws DynamoDB's error if the text has a syntax error. */
-    ParsedStatement parsed() {
-        if (parsed == null) {
+    /** Whether it is a SELECT; throws DynamoDB's error if the text has a syntax error. */
+    boolean isRead() {
+        if (isRead == null) {
             throw failure;
         }
-        return parsed;
+        return isRead;
     }
 
     /** The part of the request that contains the statement and its options. */

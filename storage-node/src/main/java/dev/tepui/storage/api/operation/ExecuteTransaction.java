@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.operation;
 
-import dev.tepui.storage.api.partiql.ParsedStatement;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.api.partiql.WholeKey;
 import dev.tepui.storage.model.command.ItemKey;
@@ -60,7 +59,8 @@ final class ExecuteTransaction implements Operation {
     @Override
     public CompletionStage<Answer> handle(Call call) {
         List<CompiledStatement> compiled = call.statements();
-        boolean isRead = parse(compiled).get(0).isRead();
+        checkSyntax(compiled);
+        boolean isRead = compiled.getFirst().isRead();
         CompletionStage<Void> checked = CompletableFuture.completedFuture(null);
         for (int i = 0; i < compiled.size(); i++) {
             int number = i;
@@ -151,20 +151,19 @@ final class ExecuteTransaction implements Operation {
                 });
     }
 
-    private static List<ParsedStatement> parse(List<CompiledStatement> statements) {
-        List<ParsedStatement> parsed = new ArrayList<>();
-        for (CompiledStatement statement : statements) {
+    private static void checkSyntax(List<CompiledStatement> statements) {
+        for (int i = 0; i < statements.size(); i++) {
+            boolean isRead;
             try {
-                parsed.add(statement.parsed());
+                isRead = statements.get(i).isRead();
             } catch (ExpressionException refused) {
-                throw refused(parsed.size(), refused);
+                throw refused(i, refused);
             }
-            if (parsed.get(parsed.size() - 1).isRead() != parsed.get(0).isRead()) {
+            if (isRead != statements.getFirst().isRead()) {
                 throw ApiError.validation(
                         "ExecuteTransaction API does not support both read and write operations in the same request.");
             }
         }
-        return parsed;
     }
 
     private static Statement statement(int number, CompiledStatement compiled) {

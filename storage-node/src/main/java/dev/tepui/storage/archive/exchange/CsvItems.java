@@ -98,7 +98,8 @@ final class CsvItems implements ItemReader {
         for (String key : options.key()) {
             if (!names.contains(key)) {
                 throw new IOException("Line 1 must name the columns, and the key " + key + " is not among them: "
-                        + ItemReader.excerpt(String.join(" | ", names)));
+                        + ItemReader.excerpt(String.join(" | ", names))
+ + ". Names are case-sensitive; remove any lines above the header, or set HeaderList");
             }
         }
         HashSet<String> seen = new HashSet<>();
