@@ -7,6 +7,7 @@ import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.Shard;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.LargeItemPermits;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.GroupVectors;
@@ -41,6 +42,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates {
     private final Placements placements;
     private final Member self;
     private final VectorMemory vectorMemory;
+    private final LargeItemPermits largeItems = new LargeItemPermits(Runtime.getRuntime().maxMemory());
     private final ReadView memory;
 
     /** By group, the catalogue's first. */
@@ -120,7 +122,10 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates {
 
     @Override
     public GroupStateMachine open(int group) {
-        Local local = new Local(new GroupStateMachine(shard(group), store, vectorMemory));
+        // The catalogue has no items, and must not wait for those of other groups.
+        Local local = new Local(group == Replica.CATALOGUE
+                ? new GroupStateMachine(shard(group), store, vectorMemory)
+                : new GroupStateMachine(shard(group), store, vectorMemory, largeItems));
         local.machine.onChanges(table -> changes.changed(group, table));
         local.machine.onSplit(this::divided);
         if (!locals.compareAndSet(group + 1, null, local)) {

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.LargeItemPermits;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
@@ -51,6 +52,7 @@ public final class GroupStateMachine implements StateMachine {
     private final Shard shard;
 
     private final Store store;
+    private final LargeItemPermits permits;
     private final GroupVectors vectors;
     private final RecentWrites recentWrites = new RecentWrites();
     private final UnappliedWrites unappliedWrites = new UnappliedWrites();
@@ -93,13 +95,20 @@ public final class GroupStateMachine implements StateMachine {
         this(shard, store, new VectorMemory(OWN_VECTOR_BYTES));
     }
 
+    /** With permits for large items of its own, so that it never waits for another group. */
+    public GroupStateMachine(Shard shard, Store store, VectorMemory memory) {
+        this(shard, store, memory, new LargeItemPermits(0));
+    }
+
     /**
      * Takes up the replica's state from the store; an empty one for a new replica.
      *
      * @param shard see {@link Shard#of}
      * @param memory that the node has for vectors
+     * @param permits shared by the groups of the node
      */
-    public GroupStateMachine(Shard shard, Store store, VectorMemory memory) {
+    public GroupStateMachine(Shard shard, Store store, VectorMemory memory, LargeItemPermits permits) {
+        this.permits = permits;
         this.shard = shard;
         this.store = store;
         vectors = new GroupVectors(memory, store, new Contents());
@@ -134,7 +143,8 @@ public final class GroupStateMachine implements StateMachine {
                 replies.add(NOTHING);
                 continue;
             }
-            Request request = CommandCodec.decodeRequest(entry.command());
+            try (LargeItemPermits.Use use = permits.begin()) {
+            Request request = CommandCodec.decodeRequest(use.admit(entry.command()));
             writtenHashes.note(request.command());
             Position position = new Position(entry.index(), entry.term());
             if (Transition.looksAtAll(request.command())) {
@@ -145,11 +155,14 @@ public final class GroupStateMachine implements StateMachine {
             if (request.command() instanceof Command.SplitGroup split && !shard.isCatalogue()) {
                 replies.add(CommandCodec.encode(divide(split, request.atMillis(), position, overlay)));
             } else {
-                Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), overlay);
+                Overlay state = overlay;
+                PointView before = (family, key) -> use.admit(state.get(family, key));
+                Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), before);
                 overlay.add(result.writes());
                 replies.add(CommandCodec.encode(result.reply()));
             }
             last = position;
+            }
         }
         if (last != applied) {
             save(overlay, last);

@@ -1,0 +1,54 @@
+package dev.tepui.storage.group.store;
+
+import java.util.concurrent.Semaphore;
+
+/**
+ * Limits how many threads of a member apply entries with large items at the same time. A decoded item of tiny elements
+ * takes up to 20 MB, and each replication group applies on a thread of its own. Without a limit, one small update in
+ * each group would exhaust the heap, on every replica and again when the log is replayed.
+ *
+ * <p>Permits affect only timing, never a result. Safe for any thread.
+ */
+public final class LargeItemPermits {
+    /** Below this encoded size, a decoded item takes less than 2 MB. */
+    private static final int LARGE_MIN_BYTES = 32 * 1024;
+
+    /** An entry can hold two versions of an item, and all permits together may take half of the heap. */
+    private static final long HEAP_BYTES_PER_PERMIT = 80L << 20;
+
+    private final Semaphore free;
+
+    /** Permits for a heap of this size. */
+    public LargeItemPermits(long heapBytes) {
+        free = new Semaphore(Math.clamp(heapBytes / HEAP_BYTES_PER_PERMIT, 1, Integer.MAX_VALUE), true);
+    }
+
+    /** Starts a piece of work. It holds no permit until it meets a large value. */
+    public Use begin() {
+        return new Use();
+    }
+
+    /** One piece of work, which must not wait for other users of the permits. One thread. */
+    public final class Use implements AutoCloseable {
+        private boolean holdsPermit;
+
+        private Use() {}
+
+        /** Returns its argument, and first waits for a permit if the value is large. */
+        public byte[] admit(byte[] valueOrNull) {
+            if (!holdsPermit && valueOrNull != null && valueOrNull.length >= LARGE_MIN_BYTES) {
+                free.acquireUninterruptibly();
+                holdsPermit = true;
+            }
+            return valueOrNull;
+        }
+
+        @Override
+        public void close() {
+            if (holdsPermit) {
+                holdsPermit = false;
+                free.release();
+            }
+        }
+    }
+}
