@@ -42,7 +42,8 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates {
     private final Placements placements;
     private final Member self;
     private final VectorMemory vectorMemory;
-    private final LargeItemPermits largeItems = new LargeItemPermits(Runtime.getRuntime().maxMemory());
+    private final LargeItemPermits largeItems =
+            new LargeItemPermits(Runtime.getRuntime().maxMemory());
     private final ReadView memory;
 
     /** By group, the catalogue's first. */
@@ -123,9 +124,10 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates {
     @Override
     public GroupStateMachine open(int group) {
         // The catalogue has no items, and must not wait for those of other groups.
-        Local local = new Local(group == Replica.CATALOGUE
-                ? new GroupStateMachine(shard(group), store, vectorMemory)
-                : new GroupStateMachine(shard(group), store, vectorMemory, largeItems));
+        Local local = new Local(
+                group == Replica.CATALOGUE
+                        ? new GroupStateMachine(shard(group), store, vectorMemory)
+                        : new GroupStateMachine(shard(group), store, vectorMemory, largeItems));
         local.machine.onChanges(table -> changes.changed(group, table));
         local.machine.onSplit(this::divided);
         if (!locals.compareAndSet(group + 1, null, local)) {

@@ -64,7 +64,8 @@ class DefaultHeapProcessTest {
                 "{\"authentication\":\"Observe\",\"sessionKeys\":[{\"number\":1,\"key\":\"" + sessionKey + "\"}]}");
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         node = new NodeProcess(root, "a-0", ADDRESS)
-                .with("TEPUI_ACCELERATOR", "true").with("TEPUI_GROUPS", "24")
+                .with("TEPUI_ACCELERATOR", "true")
+                .with("TEPUI_GROUPS", "24")
                 .with("TEPUI_ACCESS_FILE", access.toString())
                 .with("TEPUI_OBJECT_STORE", "file://" + Files.createDirectories(root.resolve("objects")))
                 .start();
@@ -225,14 +226,18 @@ class DefaultHeapProcessTest {
         String value = nestedMaps(3200);
         List<String> keys = new ArrayList<>();
         for (int id = 500; id < 532; id++) {
-            assertThat(call("PutItem", "{" + TABLE + ",\"Item\":" + item(id, value) + "}")).isEqualTo("{}");
+            assertThat(call("PutItem", "{" + TABLE + ",\"Item\":" + item(id, value) + "}"))
+                    .isEqualTo("{}");
             keys.add("{" + TABLE + ",\"Key\":{\"id\":{\"S\":\"" + id + "\"}},");
         }
 
-        byte[][] updates = keys.stream().map(key -> gzip(key + "\"UpdateExpression\":\"SET w = id\"}")).toArray(byte[][]::new);
+        byte[][] updates = keys.stream()
+                .map(key -> gzip(key + "\"UpdateExpression\":\"SET w = id\"}"))
+                .toArray(byte[][]::new);
 
         for (int round = 0; round < 2; round++) {
-            List<CompletableFuture<String>> responses = Stream.of(updates).map(update -> send("UpdateItem", update)).toList();
+            List<CompletableFuture<String>> responses =
+                    Stream.of(updates).map(update -> send("UpdateItem", update)).toList();
             // On a slow machine an update may time out, which is an error but no crash.
             assertThat(responses.stream().map(CompletableFuture::join)).contains("{}");
         }

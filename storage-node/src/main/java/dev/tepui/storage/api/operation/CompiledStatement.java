@@ -36,7 +36,9 @@ public final class CompiledStatement {
             rejection = invalid;
         }
         this.isRead = syntax == null ? null : syntax.isRead();
-        this.index = syntax != null && text.problem() == null && syntax.parameterCount() == text.parameters().size()
+        this.index = syntax != null
+                        && text.problem() == null
+                        && syntax.parameterCount() == text.parameters().size()
                 ? syntax.namedIndex()
                 : null;
         this.statement = compiled;

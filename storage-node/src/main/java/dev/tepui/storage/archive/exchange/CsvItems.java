@@ -99,7 +99,7 @@ final class CsvItems implements ItemReader {
             if (!names.contains(key)) {
                 throw new IOException("Line 1 must name the columns, and the key " + key + " is not among them: "
                         + ItemReader.excerpt(String.join(" | ", names))
- + ". Names are case-sensitive; remove any lines above the header, or set HeaderList");
+                        + ". Names are case-sensitive; remove any lines above the header, or set HeaderList");
             }
         }
         HashSet<String> seen = new HashSet<>();

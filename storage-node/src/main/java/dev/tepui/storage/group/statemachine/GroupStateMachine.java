@@ -144,24 +144,24 @@ public final class GroupStateMachine implements StateMachine {
                 continue;
             }
             try (LargeItemPermits.Use use = permits.begin()) {
-            Request request = CommandCodec.decodeRequest(use.admit(entry.command()));
-            writtenHashes.note(request.command());
-            Position position = new Position(entry.index(), entry.term());
-            if (Transition.looksAtAll(request.command())) {
-                overlay.add(rules.transition().forget(last.index(), entry.index()));
-                save(overlay, last);
-                overlay = new Overlay(store::get);
-            }
-            if (request.command() instanceof Command.SplitGroup split && !shard.isCatalogue()) {
-                replies.add(CommandCodec.encode(divide(split, request.atMillis(), position, overlay)));
-            } else {
-                Overlay state = overlay;
-                PointView before = (family, key) -> use.admit(state.get(family, key));
-                Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), before);
-                overlay.add(result.writes());
-                replies.add(CommandCodec.encode(result.reply()));
-            }
-            last = position;
+                Request request = CommandCodec.decodeRequest(use.admit(entry.command()));
+                writtenHashes.note(request.command());
+                Position position = new Position(entry.index(), entry.term());
+                if (Transition.looksAtAll(request.command())) {
+                    overlay.add(rules.transition().forget(last.index(), entry.index()));
+                    save(overlay, last);
+                    overlay = new Overlay(store::get);
+                }
+                if (request.command() instanceof Command.SplitGroup split && !shard.isCatalogue()) {
+                    replies.add(CommandCodec.encode(divide(split, request.atMillis(), position, overlay)));
+                } else {
+                    Overlay state = overlay;
+                    PointView before = (family, key) -> use.admit(state.get(family, key));
+                    Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), before);
+                    overlay.add(result.writes());
+                    replies.add(CommandCodec.encode(result.reply()));
+                }
+                last = position;
             }
         }
         if (last != applied) {

@@ -118,7 +118,7 @@ class ItemReaderTest {
     void shouldSayWhatIsWrongWithTheFirstLine() {
         assertThatThrownBy(() -> read(CSV, "Report 2026,\nid,name\n1,a"))
                 .hasMessage("Line 1 must name the columns, and the key id is not among them: Report 2026 | "
- + ". Names are case-sensitive; remove any lines above the header, or set HeaderList");
+                        + ". Names are case-sensitive; remove any lines above the header, or set HeaderList");
         assertThatThrownBy(() -> read(CSV, "id,name,name\n1,a,b")).hasMessage("Two columns are called name");
     }
 
