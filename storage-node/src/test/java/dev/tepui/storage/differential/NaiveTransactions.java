@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A reference implementation of transactions. It sends each action as a single-item request to a server that has no
@@ -144,16 +146,15 @@ final class NaiveTransactions {
         return (Double) Json.object(capacity.get("Table")).get("CapacityUnits");
     }
 
-    /** An action that violates the table's schema cancels the transaction before any item is read. */
+    /** The first action that violates its table's schema cancels the transaction before any item is read. */
     private static List<Map<String, Object>> reasons(List<Response> responses) {
-        Response violation = responses.stream()
-                .filter(NaiveTransactions::violatesSchema)
-                .findFirst()
-                .orElse(null);
-        return responses.stream()
-                .map(response -> response.succeeded() || violation != null && !violatesSchema(response)
+        OptionalInt violation = IntStream.range(0, responses.size())
+                .filter(i -> violatesSchema(responses.get(i)))
+                .findFirst();
+        return IntStream.range(0, responses.size())
+                .mapToObj(i -> responses.get(i).succeeded() || violation.orElse(i) != i
                         ? Map.<String, Object>of("Code", "None")
-                        : reason(response))
+                        : reason(responses.get(i)))
                 .toList();
     }
 
