@@ -20,8 +20,9 @@ import java.util.TreeSet;
  * @param gaps the recovery points that cannot be restored, in ascending order
  * @param changeFiles how many change files follow the newest full copy; empty if the group needs a new full copy,
  *     because it has none of its own or the latest recovery point cannot be restored
+ * @param newestCopyMillis the first recovery point of the newest full copy; 0 if there is none
  */
-public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles) {
+public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles, long newestCopyMillis) {
     private static final long SECOND_MILLIS = 1_000;
 
     /** Bounds the group's state. The oldest gaps are merged, together with the recovery points between them. */
@@ -50,7 +51,11 @@ public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles) 
                 changeFiles = OptionalInt.of(chain.links().size());
             }
         }
-        return new ArchiveInspection(List.copyOf(gaps), changeFiles);
+        List<ArchiveFile.Copy> copies = lineage.files(group).copies();
+        return new ArchiveInspection(
+                List.copyOf(gaps),
+                changeFiles,
+                copies.isEmpty() ? 0 : copies.getLast().firstMillis());
     }
 
     /** From each of these recovery points up to the next, restores begin with the same full copy. */
@@ -58,10 +63,6 @@ public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles) 
         NavigableSet<Long> starts = new TreeSet<>(Set.of(firstMillis));
         for (int group : ancestry) {
             lineage.files(group).copies().forEach(copy -> starts.add(Math.max(firstMillis, copy.firstMillis())));
-            if (lineage.files(group).copyFor(firstMillis, Lineage.END) != null && group == ancestry.getFirst()) {
-                // No restore goes back to a parent's files.
-                break;
-            }
         }
         return starts;
     }

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param archive its name
  * @param awaitedMillis the latest recovery point that a running export needs; 0 if there is none
- * @param failedJobMillis when a job that read the archive last failed; 0 if none has
+ * @param failedJobMillis when a job last found the archive damaged; 0 if none has
  */
 record ArchivedTable(Table table, String archive, long awaitedMillis, long failedJobMillis) {
     /** An archive that no job has read. */
@@ -37,7 +37,7 @@ record ArchivedTable(Table table, String archive, long awaitedMillis, long faile
             if (read == null || !read.table().equals(table.id()) || !read.name().equals(name)) {
                 continue;
             }
-            if (job.status() == Job.Status.FAILED) {
+            if (job.status() == Job.Status.FAILED && job.failure().code().equals(Job.Failure.DAMAGED_ARCHIVE)) {
                 failed = Math.max(failed, job.endedAtMillis());
             } else if (job.status() == Job.Status.RUNNING && job.work() instanceof Job.Export export) {
                 awaited = Math.max(awaited, export.toMillis());

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * so that every member excludes them from the recovery window.
  *
  * <p>A check runs when this member becomes the leader, which includes the restart that follows a move to another store;
- * when a job has failed on the archive; and daily. Each check replaces the previous result, so a gap disappears when an
- * administrator puts the missing objects back.
+ * when a job has found the archive damaged; and daily. Each check replaces the previous result, so a gap disappears
+ * when an administrator puts the missing objects back.
  */
 final class GapDetection {
     private static final Logger LOG = LoggerFactory.getLogger(GapDetection.class);

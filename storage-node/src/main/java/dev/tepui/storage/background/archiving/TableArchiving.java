@@ -218,13 +218,15 @@ final class TableArchiving {
         }
         checkFailures.end();
         hasOpenGap = found.gaps().stream().anyMatch(ArchiveGap::isOpen);
+        // A listing does not show a corrupted object, so a job that found one is reason enough for a new copy.
+        boolean needsCopy = found.changeFiles().isEmpty() || found.newestCopyMillis() <= archived.failedJobMillis();
         if (copies.get() == copiesBefore) {
-            objectsSinceCopy.set(found.changeFiles().orElse(UNREADABLE));
+            objectsSinceCopy.set(needsCopy ? UNREADABLE : found.changeFiles().getAsInt());
         } else if (hasOpenGap) {
             // The listing may be older than the copy.
             gaps.expedite();
         }
-        if (found.changeFiles().isEmpty() || !found.gaps().isEmpty()) {
+        if (needsCopy || !found.gaps().isEmpty()) {
             dueAtMillis = 0;
         }
     }

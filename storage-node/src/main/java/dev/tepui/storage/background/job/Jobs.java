@@ -210,7 +210,7 @@ public final class Jobs {
     /** The failure of the whole job; null if the task is to be retried. */
     private JobFailedException fatal(Task task, RuntimeException failure) {
         if (failure instanceof ObjectStoreException store && store.kind() == ObjectStoreException.Kind.DAMAGED) {
-            return new JobFailedException("DamagedArchive", failure.getMessage(), failure);
+            return new JobFailedException(Job.Failure.DAMAGED_ARCHIVE, failure.getMessage(), failure);
         }
         Pause next = nextPause(task);
         long failingMillis = parts.scheduler().nowMillis() - next.sinceMillis();

@@ -80,7 +80,10 @@ public record Job(
     }
 
     /** What went wrong: a code that programs know, and a text for people. */
-    public record Failure(String code, String message) {}
+    public record Failure(String code, String message) {
+        /** The code of a job that needs a missing or corrupted object of an archive. */
+        public static final String DAMAGED_ARCHIVE = "DamagedArchive";
+    }
 
     /** What is to be done. */
     public sealed interface Work {

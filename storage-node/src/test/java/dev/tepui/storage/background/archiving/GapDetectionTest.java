@@ -108,10 +108,21 @@ class GapDetectionTest {
         rounds(1);
         assertThat(times().gaps()).isEmpty();
 
-        world.apply(new Command.FinishJob("job", new Job.Failure("DamagedArchive", "missing"), world.time.nowMillis()));
+        failExport();
         rounds(1);
 
         assertThat(times().gaps()).hasSize(1);
+    }
+
+    @Test
+    void shouldCopyAllItemsAgainWhenAJobHasFoundACorruptedObject() {
+        world.store.put(newestChanges(), new byte[100]);
+        beginExport(times().latestMillis());
+
+        failExport();
+        rounds(6);
+
+        assertThat(itemsAt(times().latestMillis())).isEqualTo(written);
     }
 
     @Test
@@ -138,6 +149,11 @@ class GapDetectionTest {
         rounds(2);
 
         assertThat(times().latestMillis()).isEqualTo(world.time.nowMillis());
+    }
+
+    private void failExport() {
+        world.apply(new Command.FinishJob(
+                "job", new Job.Failure(Job.Failure.DAMAGED_ARCHIVE, "damaged"), world.time.nowMillis()));
     }
 
     private void beginExport(long toMillis) {
