@@ -349,6 +349,22 @@ spec:
                   \ it there are none. A change restarts the members one by one. Backups\
                   \ stay where they are."
                 properties:
+                  allowedLocations:
+                    description: "Buckets (bucket) and folders (bucket/folder) that\
+                      \ imports and exports may use. Defaults to *, every bucket that\
+                      \ the pool can access. The backup prefixes of all pools are\
+                      \ always excluded. A change causes a rolling restart."
+                    items:
+                      maxLength: 512
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "an allowed location must be bucket, bucket/folder\
+                          \ or *, with letters, digits, dots, dashes, underscores\
+                          \ and equals signs"
+                        rule: "self.matches('^([*]|[A-Za-z0-9][A-Za-z0-9_.-]*(/[A-Za-z0-9_=-][A-Za-z0-9_=.-]*)*/?)$')"
+                    maxItems: 50
+                    minItems: 1
+                    type: "array"
                   s3:
                     description: "A bucket of S3, or of a store that speaks its protocol."
                     properties:

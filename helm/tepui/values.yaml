@@ -88,6 +88,8 @@ defaultPoolZones: []
 
 # Where those pools keep their backups: spec.objectStore of a StoragePool. When empty, they have none. What it refers to,
 # such as the Secret with the credentials, must be in each namespace. Pools that there are stay as they are.
+# Imports and exports of each new pool are confined to <bucket>/<prefix>/<namespace>.default/, or to the directory
+# <namespace>.default of a volume. allowedLocations replaces that: ["exports/{namespace}"], or ["*"] for no confinement.
 defaultPoolObjectStore: {}
 
 # What new pools do about clients that do not log in, or may not do what they want, if their spec says nothing: Observe

@@ -191,6 +191,7 @@ spec:
         key: bundle.pem
       credentialsSecretRef:
         name: backups
+    allowedLocations: [reports, backups.example/shop.default/]
   tls:
     enabled: true
     names: ["*.orders.example.com", 192.0.2.7]

@@ -32,6 +32,15 @@ final class ObjectStoreSchema {
         addRules(
                 at(root, S3 + ".region"),
                 rule("self.matches('^[A-Za-z0-9-]+$')", "region must have letters, digits and dashes only"));
+        JSONSchemaProps location =
+                at(root, STORE + ".allowedLocations").getItems().getSchema();
+        location.setMaxLength(512L);
+        addRules(
+                location,
+                rule(
+                        "self.matches('^([*]|[A-Za-z0-9][A-Za-z0-9_.-]*(/[A-Za-z0-9_=-][A-Za-z0-9_=.-]*)*/?)$')",
+                        "an allowed location must be bucket, bucket/folder or *, with letters, digits, dots, dashes,"
+                                + " underscores and equals signs"));
         for (String prefix : new String[] {S3 + ".prefix", CLAIM + ".prefix"}) {
             addRules(
                     at(root, prefix),

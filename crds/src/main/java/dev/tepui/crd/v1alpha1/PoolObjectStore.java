@@ -3,6 +3,8 @@ package dev.tepui.crd.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
 
 /** Where the backups of a pool are: one of both. */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -13,4 +15,15 @@ public record PoolObjectStore(
 
         @JsonPropertyDescription("A volume that all members mount, so its access mode is ReadWriteMany, or the pool has"
                 + " one member.")
-        ObjectStoreClaim volumeClaim) {}
+        ObjectStoreClaim volumeClaim,
+
+        @JsonPropertyDescription("Buckets (bucket) and folders (bucket/folder) that imports and exports may use."
+                + " Defaults to *, every bucket that the pool can access. The backup prefixes of all pools are always"
+                + " excluded. A change causes a rolling restart.")
+        @Size(min = 1, max = 50)
+        List<String> allowedLocations) {
+    /** An object store in which imports and exports may use every bucket. */
+    public PoolObjectStore(S3Bucket s3, ObjectStoreClaim volumeClaim) {
+        this(s3, volumeClaim, null);
+    }
+}

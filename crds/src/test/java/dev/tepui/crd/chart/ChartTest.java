@@ -278,6 +278,7 @@ class ChartTest {
                 "prometheusRule.enabled=perhaps",
                 "defaultPoolZones[0]=Zone_A",
                 "defaultPoolObjectStore.s3.region=eu-central-1",
+                "defaultPoolObjectStore.allowedLocations[0]=exports",
                 "lostVolumeAfter=soon",
                 "authentication=required",
                 "defaultPool.enabled=true",
@@ -293,7 +294,10 @@ class ChartTest {
     @Test
     void shouldRefuseAFieldThatObjectStoresDoNotHave() {
         String bucket = "defaultPoolObjectStore.s3.bucket=tepui";
-        assertThat(chart.objects(bucket)).isNotEmpty();
+        assertThat(chart.objects(bucket, "defaultPoolObjectStore.allowedLocations[0]=exports"))
+                .isNotEmpty();
+        assertThatThrownBy(() -> chart.objects(bucket, "defaultPoolObjectStore.volumeClaim.claimName=objects"))
+                .hasMessageContaining("values don't meet the specifications");
         assertThatThrownBy(() -> chart.objects(bucket, "defaultPoolObjectStore.s3.regoin=eu-central-1"))
                 .hasMessageContaining("values don't meet the specifications");
     }

@@ -183,7 +183,10 @@ public final class LocalCluster implements AutoCloseable {
             environment.put("TEPUI_" + kind + "_REFRESH", "2s");
         }
         // Backups without anything else to install: a directory that all members of a pool see.
-        environment.put("TEPUI_DEFAULT_POOL_OBJECT_STORE", "{\"volumeClaim\": {\"claimName\": \"objects\"}}");
+        // Each namespace has its own, so the pools need no confinement.
+        environment.put(
+                "TEPUI_DEFAULT_POOL_OBJECT_STORE",
+                "{\"volumeClaim\": {\"claimName\": \"objects\"}, \"allowedLocations\": [\"*\"]}");
         environment.put("TEPUI_PROVISIONING_URL", operatorEndpoint.toString());
         environment.put("TEPUI_PROVISIONING_TLS_URL", "https://" + address + ":" + OPERATOR_TLS_PORT);
         environment.put("QUARKUS_HTTP_SSL_PORT", Integer.toString(OPERATOR_TLS_PORT));

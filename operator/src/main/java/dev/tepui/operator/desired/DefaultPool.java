@@ -37,7 +37,7 @@ public final class DefaultPool {
                 .build());
         StoragePoolSpec spec = new StoragePoolSpec();
         spec.setZones(zones(configuredZones, clusterZones));
-        spec.setObjectStore(objectStore);
+        spec.setObjectStore(objectStore == null ? null : ObjectStoreAccess.confined(objectStore, namespace));
         pool.setSpec(spec);
         pool.setStatus(null);
         return pool;

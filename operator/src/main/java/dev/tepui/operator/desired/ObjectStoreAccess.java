@@ -22,6 +22,7 @@ import java.util.TreeMap;
  */
 final class ObjectStoreAccess {
     private static final String VARIABLE = "TEPUI_OBJECT_STORE";
+    private static final String NAMESPACE = "{namespace}";
     private static final String DIRECTORY = "/var/lib/tepui-objects";
     private static final String DIRECTORY_PREFIX = "backups";
     private static final String CREDENTIALS = "/etc/tepui/object-store/credentials";
@@ -32,7 +33,32 @@ final class ObjectStoreAccess {
     /** Variables of all members. */
     static Map<String, String> environment(StoragePool pool) {
         PoolObjectStore store = pool.getSpec().getObjectStore();
-        PoolNames names = PoolNames.of(pool);
+        Map<String, String> environment = new TreeMap<>(environment(store, PoolNames.of(pool)));
+        if (store != null && store.allowedLocations() != null) {
+            environment.put(VARIABLE + "_ALLOWED_LOCATIONS", String.join(",", store.allowedLocations()));
+        }
+        return environment;
+    }
+
+    /**
+     * The store for the default pool of a namespace. Such pools share it, so each gets a location of its own unless the
+     * template lists some. No backup prefix in the store has that name, because a namespace has no dot.
+     */
+    static PoolObjectStore confined(PoolObjectStore template, String namespace) {
+        String parent = template.s3() == null
+                ? ""
+                : template.s3().bucket() + "/" + directory(template.s3().prefix());
+        List<String> locations = Optional.ofNullable(template.allowedLocations())
+                .orElse(List.of(parent + NAMESPACE + "." + PoolNames.DEFAULT_POOL));
+        return new PoolObjectStore(
+                template.s3(),
+                template.volumeClaim(),
+                locations.stream()
+                        .map(location -> location.replace(NAMESPACE, namespace))
+                        .toList());
+    }
+
+    private static Map<String, String> environment(PoolObjectStore store, PoolNames names) {
         String place = names.namespace() + "/" + names.name() + "/";
         if (store != null && store.s3() != null) {
             return environment(store.s3(), place);

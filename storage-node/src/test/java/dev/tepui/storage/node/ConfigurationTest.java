@@ -3,6 +3,8 @@ package dev.tepui.storage.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.s3.S3Settings;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import java.io.IOException;
@@ -14,10 +16,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigurationTest {
+    private static final List<StoreLocation> ANYWHERE = List.of(StoreLocation.EVERYWHERE);
+
     @Test
     void shouldBeAPoolOfOneNodeThatFormsItselfWhenNothingIsSet() {
         Configuration configuration = Configuration.from(Map.of());
@@ -99,6 +104,25 @@ class ConfigurationTest {
     }
 
     @Test
+    void shouldConfineImportsAndExportsAsConfigured(@TempDir Path volume) {
+        ObjectStores stores = Configuration.from(Map.of(
+                        "TEPUI_OBJECT_STORE",
+                        volume.toUri() + "?prefix=store/shop/default/",
+                        "TEPUI_OBJECT_STORE_ALLOWED_LOCATIONS",
+                        "store, reports/shop"))
+                .objectStore()
+                .open();
+
+        stores.bucket("reports").put("shop/a", new byte[1]);
+
+        assertThat(volume.resolve("reports/shop/a")).exists();
+        assertThatThrownBy(() -> stores.bucket("reports").put("bank/a", new byte[1]))
+                .hasMessageContaining("allowedLocations");
+        assertThatThrownBy(() -> stores.bucket("store").put("shop/default/a", new byte[1]))
+                .hasMessageContaining("holds the backups");
+    }
+
+    @Test
     void shouldAcceptABucketNameThatIsNotAHostName() {
         S3Settings s3 = Configuration.from(Map.of("TEPUI_OBJECT_STORE", "s3://acme.backups.2026/shop/default/"))
                 .objectStore()
@@ -110,13 +134,14 @@ class ConfigurationTest {
 
     @Test
     void shouldReadWhereTheObjectStoreIs() {
-        assertThat(Configuration.from(Map.of()).objectStore()).isEqualTo(new ObjectStoreSettings(null, null, null));
+        assertThat(Configuration.from(Map.of()).objectStore())
+                .isEqualTo(new ObjectStoreSettings(null, null, null, ANYWHERE));
         assertThat(Configuration.from(Map.of("TEPUI_OBJECT_STORE", "file:///objects"))
                         .objectStore())
-                .isEqualTo(new ObjectStoreSettings(Path.of("/objects"), "backups", null));
+                .isEqualTo(new ObjectStoreSettings(Path.of("/objects"), "backups", null, ANYWHERE));
         assertThat(Configuration.from(Map.of("TEPUI_OBJECT_STORE", "file:///objects/?prefix=b/ns/pool/"))
                         .objectStore())
-                .isEqualTo(new ObjectStoreSettings(Path.of("/objects"), "b/ns/pool", null));
+                .isEqualTo(new ObjectStoreSettings(Path.of("/objects"), "b/ns/pool", null, ANYWHERE));
         assertThat(Configuration.from(Map.of("TEPUI_OBJECT_STORE", "s3://bucket", "TEPUI_REGION", "eu-west-1"))
                         .objectStore()
                         .s3())

@@ -10,6 +10,11 @@ public interface ObjectStores extends AutoCloseable {
     /** Another bucket of the same store, for files of users; it may turn out not to exist when it is used. */
     ObjectStore bucket(String name);
 
+    /** The widest folder around an object that imports and exports may use; empty if that is the whole bucket. */
+    default String allowedPrefix(String bucket, String name) {
+        return "";
+    }
+
     /** Nothing is asked from now on. */
     @Override
     default void close() {}

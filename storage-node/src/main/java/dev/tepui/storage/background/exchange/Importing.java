@@ -59,13 +59,9 @@ final class Importing implements JobWork {
     @Override
     public Job.Counts run(Job job, int part) throws InterruptedException {
         Job.Import files = (Job.Import) job.work();
-        ImportRequest wanted = ImportRequest.of(
-                RequestReader.read(
-                        parts.model().get().input("ImportTable"),
-                        files.request().getBytes(StandardCharsets.UTF_8)),
-                parts.model().get());
+        ImportRequest wanted = wanted(job);
         ObjectStore bucket = new UserBucket(wanted.bucket(), parts.stores());
-        List<String> names = names(job, part, bucket, wanted.prefix());
+        List<String> names = names(job, part, bucket, wanted);
         int number = files.table() == 0 ? parts.newTable().make(job, wanted.table()) : files.table();
         Table table = parts.tables().current().tables().values().stream()
                 .filter(one -> one.number() == number)
@@ -82,11 +78,24 @@ final class Importing implements JobWork {
         return items.counts();
     }
 
-    private static List<String> names(Job job, int part, ObjectStore bucket, String prefix) {
+    private ImportRequest wanted(Job job) {
+        byte[] request = ((Job.Import) job.work()).request().getBytes(StandardCharsets.UTF_8);
+        return ImportRequest.of(
+                RequestReader.read(parts.model().get().input("ImportTable"), request),
+                parts.model().get());
+    }
+
+    /** The folder of error reports, inside the location that the pool is confined to. */
+    private String reports(ImportRequest wanted) {
+        return parts.stores().allowedPrefix(wanted.bucket(), wanted.prefix()) + REPORTS;
+    }
+
+    private List<String> names(Job job, int part, ObjectStore bucket, ImportRequest wanted) {
+        String reports = reports(wanted);
         List<String> names = new ArrayList<>();
-        bucket.list(prefix, entry -> {
+        bucket.list(wanted.prefix(), entry -> {
             boolean isIts = Math.floorMod(entry.name().hashCode(), job.parts()) == part;
-            if (isIts && entry.bytes() > 0 && !entry.name().startsWith(REPORTS)) {
+            if (isIts && entry.bytes() > 0 && !entry.name().startsWith(reports)) {
                 names.add(entry.name());
             }
             return true;
@@ -95,12 +104,12 @@ final class Importing implements JobWork {
     }
 
     /** A bucket that can only be read is no reason to lose the items, so the log has to do. */
-    private static void report(ObjectStore bucket, Job job, int part, ImportErrors errors) {
+    private void report(ObjectStore bucket, Job job, int part, ImportErrors errors) {
         if (errors.isEmpty()) {
             return;
         }
         try {
-            bucket.put(REPORTS + job.id() + "/" + part + ".json", errors.report());
+            bucket.put(reports(wanted(job)) + job.id() + "/" + part + ".json", errors.report());
         } catch (JobFailedException denied) {
             LOG.warn("items not imported job={} part={} first={}", job.id(), part, errors.first(), denied);
         }
@@ -113,7 +122,8 @@ final class Importing implements JobWork {
                 : new Job.Failure(
                         "ItemValidationError",
                         "Some of the items failed validation checks and were not imported. Please check the objects "
-                                + REPORTS + job.id() + "/ in the bucket for more details, or the log of the storage "
+                                + reports(wanted(job)) + job.id()
+                                + "/ in the bucket for more details, or the log of the storage "
                                 + "nodes when the bucket cannot be written.");
     }
 }

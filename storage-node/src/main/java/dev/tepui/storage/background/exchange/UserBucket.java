@@ -12,24 +12,41 @@ import java.util.function.Supplier;
  * The bucket that a user has named. That it is not there, or must not be used, ends a job: nobody but the user can
  * change that. Codes and first sentences are DynamoDB's.
  */
-record UserBucket(String name, ObjectStores stores) implements ObjectStore {
+final class UserBucket implements ObjectStore {
+    private final String name;
+    private final ObjectStores stores;
+    private ObjectStore bucket;
+
+    UserBucket(String name, ObjectStores stores) {
+        this.name = name;
+        this.stores = stores;
+    }
+
+    /** Opened once, because the bucket caches its access checks, and on first use, because opening can fail. */
+    private synchronized ObjectStore bucket() {
+        if (bucket == null) {
+            bucket = stores.bucket(name);
+        }
+        return bucket;
+    }
+
     @Override
     public void put(String object, byte[] content) {
         tell(() -> {
-            stores.bucket(name).put(object, content);
+            bucket().put(object, content);
             return null;
         });
     }
 
     @Override
     public InputStream get(String object) {
-        return tell(() -> stores.bucket(name).get(object));
+        return tell(() -> bucket().get(object));
     }
 
     @Override
     public void list(String prefix, Predicate<Entry> visitor) {
         tell(() -> {
-            stores.bucket(name).list(prefix, visitor);
+            bucket().list(prefix, visitor);
             return null;
         });
     }
@@ -37,7 +54,7 @@ record UserBucket(String name, ObjectStores stores) implements ObjectStore {
     @Override
     public void delete(String object) {
         tell(() -> {
-            stores.bucket(name).delete(object);
+            bucket().delete(object);
             return null;
         });
     }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.archive.objectstore.confined.ConfinedStores;
+import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
 import dev.tepui.storage.background.job.Jobs;
 import dev.tepui.storage.group.consensus.Replica;
@@ -31,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -66,6 +69,10 @@ class ImportingTest {
         // Only these jobs end jobs.
         pool.stopBackups(true);
         stores = new DirectoryStores(directory, "backups");
+        startJobs(stores);
+    }
+
+    private void startJobs(ObjectStores stores) {
         Importing importing = new Importing(new Importing.Parts(
                 pool, time, pool, stores, new ImportedTable(pool, pool, pool, "us-east-1"), () -> MODEL));
         jobs = new Jobs(
@@ -164,6 +171,37 @@ class ImportingTest {
         assertThat(job.failure().code()).isEqualTo("S3NoSuchBucket");
         assertThat(job.failure().message()).startsWith("The specified bucket does not exist");
         assertThat(pool.current().get("people")).isNull();
+    }
+
+    @Test
+    void shouldCreateNoTableFromAPrefixAboveBackups() {
+        bucket().put("shop/backups/pools/a", new byte[] {1});
+        confineTo("*");
+
+        Job job = run("\"S3KeyPrefix\":\"shop/\"", "CSV");
+
+        assertThat(job.failure().code()).isEqualTo("S3AccessDenied");
+        assertThat(job.failure().message()).contains("mine/shop/backups/ holds the backups");
+        assertThat(pool.current().get("people")).isNull();
+    }
+
+    @Test
+    void shouldWriteTheErrorReportInsideTheAllowedLocation() {
+        bucket().put("files/people.csv", "id;name\n;Bob\n".getBytes(StandardCharsets.UTF_8));
+        confineTo("mine/files");
+
+        Job job = run("\"S3KeyPrefix\":\"files/\"", "CSV");
+
+        String reports = "files/tepui-import-errors/" + ID + "/";
+        assertThat(job.counts().errors()).isEqualTo(1);
+        assertThat(job.failure().message()).contains(reports);
+        assertThat(directory.resolve("mine").resolve(reports)).isNotEmptyDirectory();
+    }
+
+    private void confineTo(String location) {
+        jobs.close();
+        startJobs(new ConfinedStores(
+                stores, StoreLocation.parse("mine/shop/backups"), List.of(StoreLocation.parse(location))));
     }
 
     private Table opened() {

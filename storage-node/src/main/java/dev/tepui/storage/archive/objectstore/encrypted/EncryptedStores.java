@@ -25,6 +25,11 @@ public final class EncryptedStores implements ObjectStores {
     }
 
     @Override
+    public String allowedPrefix(String bucket, String name) {
+        return stores.allowedPrefix(bucket, name);
+    }
+
+    @Override
     public void close() {
         stores.close();
     }
