@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
-import io.javaoperatorsdk.operator.OperatorException;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -55,6 +54,9 @@ public class OperatorMain implements QuarkusApplication {
     /** 0.1, 0.2, 0.4, 0.8 seconds: enough for an API server that is just restarting. */
     private static final int RETRIES = 4;
 
+    /** The client's own retries cover a rejected connection, but not one that is closed during the request. */
+    private static final int PROBES = 3;
+
     private final Operator operator;
     private final KubernetesClient client;
     private final NamespaceClaims claims;
@@ -84,8 +86,11 @@ public class OperatorMain implements QuarkusApplication {
     }
 
     @Override
-    public int run(String... arguments) {
+    public int run(String... arguments) throws InterruptedException {
         Optional<String> problem = unreachable(client.getConfiguration());
+        for (int probe = 1; probe < PROBES && problem.isPresent(); probe++) {
+            problem = unreachable(client.getConfiguration());
+        }
         if (problem.isPresent()) {
             LOG.error(problem.get());
             return NO_KUBERNETES_API;
@@ -95,12 +100,13 @@ public class OperatorMain implements QuarkusApplication {
             return new Release(client, namespaces).ofAll() ? 0 : NOT_RELEASED;
         }
         try {
-            claims.follow();
-            operator.start();
-        } catch (OperatorException | KubernetesClientException e) {
-            LOG.error(
-                    "The controllers cannot start. Are the custom resource definitions installed, do all namespaces"
-                            + " exist that are watched, and may the operator read them?",
+            StartupRetry.run(claims::follow);
+            StartupRetry.run(operator::start);
+        } catch (RuntimeException e) {
+            LOG.error(StartupRetry.isMisconfiguration(e)
+                    ? "The controllers cannot start. Are the custom resource definitions installed, do all namespaces"
+                            + " exist that are watched, and may the operator read them?"
+                    : "The controllers did not start after repeated attempts. Check the Kubernetes API server and the network.",
                     e);
             return NOT_STARTED;
         }

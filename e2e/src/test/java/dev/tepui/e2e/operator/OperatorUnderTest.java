@@ -195,6 +195,11 @@ final class OperatorUnderTest implements AutoCloseable {
         }
     }
 
+    /** Everything that the operator has logged. */
+    String log() throws IOException {
+        return Files.readString(log);
+    }
+
     ApiClient api() {
         return api;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
@@ -37,6 +38,7 @@ final class RequestLog extends Filter {
 
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private final Map<String, Runnable> first = new ConcurrentHashMap<>();
+    private final Set<String> closing = ConcurrentHashMap.newKeySet();
     private volatile Predicate<String> refused = request -> false;
     private volatile String refusal = "";
 
@@ -65,12 +67,25 @@ final class RequestLog extends Filter {
         first.put(method + " " + path, action);
     }
 
+    /** Closes the connection of the next request with this method and path, without a response. */
+    void closeOnce(String method, String path) {
+        closing.add(method + " " + path);
+    }
+
+    /** The requests whose connection is still to be closed. */
+    Set<String> notClosedYet() {
+        return Set.copyOf(closing);
+    }
+
     @Override
     public void doFilter(HttpExchange exchange, Chain chain) throws IOException {
         String request =
                 exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
         if (!exchange.getRequestMethod().equals("GET")) {
             writes.add(write(request, exchange.getRequestHeaders()));
+        }
+        if (closing.remove(request)) {
+            throw new IOException("the test closes the connection of " + request);
         }
         Runnable action = first.remove(request);
         if (action != null) {
