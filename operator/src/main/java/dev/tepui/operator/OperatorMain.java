@@ -103,10 +103,11 @@ public class OperatorMain implements QuarkusApplication {
             StartupRetry.run(claims::follow);
             StartupRetry.run(operator::start);
         } catch (RuntimeException e) {
-            LOG.error(StartupRetry.isMisconfiguration(e)
-                    ? "The controllers cannot start. Are the custom resource definitions installed, do all namespaces"
-                            + " exist that are watched, and may the operator read them?"
-                    : "The controllers did not start after repeated attempts. Check the Kubernetes API server and the network.",
+            LOG.error(
+                    StartupRetry.isMisconfiguration(e)
+                            ? "The controllers cannot start. Are the custom resource definitions installed, do all namespaces"
+                                    + " exist that are watched, and may the operator read them?"
+                            : "The controllers did not start after repeated attempts. Check the Kubernetes API server and the network.",
                     e);
             return NOT_STARTED;
         }

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Retries a step of the operator's start after transient failures of the Kubernetes API, such as a closed connection. */
+/**
+ * Retries a step of the operator's start after transient failures of the Kubernetes API, such as a closed connection.
+ */
 final class StartupRetry {
     private static final Logger LOG = Logger.getLogger(StartupRetry.class);
 
@@ -30,12 +32,14 @@ final class StartupRetry {
                 step.run();
                 return;
             } catch (RuntimeException failure) {
-// Informers throw the exceptions of the HTTP client unwrapped.
+                // Informers throw the exceptions of the HTTP client unwrapped.
                 if (attempt == ATTEMPTS || isMisconfiguration(failure)) {
                     throw failure;
                 }
                 long backoff = Math.min(FIRST_BACKOFF.toMillis() << (attempt - 1), BACKOFF_MAX.toMillis());
-                LOG.warnf("start failed and is retried attempt=%d backoffMillis=%d cause=%s", attempt, backoff, causes(failure).toList().getLast());
+                LOG.warnf(
+                        "start failed and is retried attempt=%d backoffMillis=%d cause=%s",
+                        attempt, backoff, causes(failure).toList().getLast());
                 Thread.sleep(backoff);
             }
         }
@@ -43,8 +47,10 @@ final class StartupRetry {
 
     /** Whether a CRD, a namespace or a permission is missing. */
     static boolean isMisconfiguration(Throwable failure) {
-        return causes(failure).anyMatch(cause -> cause instanceof MissingCRDException
-                || cause instanceof KubernetesClientException rejected && MISCONFIGURED.contains(rejected.getCode()));
+        return causes(failure)
+                .anyMatch(cause -> cause instanceof MissingCRDException
+                        || cause instanceof KubernetesClientException rejected
+                                && MISCONFIGURED.contains(rejected.getCode()));
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

@@ -2,6 +2,7 @@ package dev.tepui.e2e.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.client.DynamoDbClients;
@@ -29,7 +30,7 @@ class TlsTest {
         try {
             objects.forEach(cluster::apply);
             objects.forEach(cluster::awaitReady);
-            assertThat(cluster.condition("secure", "TLSReady")).isEqualTo("True");
+            await("TLSReady").atMost(Duration.ofSeconds(120)).until(() -> cluster.condition("secure", "TLSReady"), "True"::equals);
         } finally {
             objects.reversed().forEach(cluster::remove);
         }

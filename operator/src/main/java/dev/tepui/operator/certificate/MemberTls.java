@@ -20,7 +20,7 @@ public record MemberTls(Succession certificates, boolean plain, boolean called) 
     public static final String PLAIN = "plain";
 
     private static final String CALLED = "operator";
-    private static final String OPEN = "Open";
+    public static final String OPEN = "Open";
     private static final String CLOSED = "Closed";
     private static final String BY_TLS = "TLS";
     private static final String PLAINLY = "Plain";

@@ -110,6 +110,11 @@ public record ObservedPool(
         return silent(members);
     }
 
+    /** The pod names of those members. */
+    public List<String> unreachableMembers() {
+        return silentHosts().stream().map(host -> host.split("\\.")[0]).toList();
+    }
+
     static List<String> silent(Map<String, Answer<NodeStatus>> members) {
         return members.entrySet().stream()
                 .filter(entry -> !(entry.getValue() instanceof Answer.Ok<NodeStatus>))

@@ -137,13 +137,6 @@ final class AccessStatusOf {
         return all.size() <= NAMED ? named : named + between + "and " + (all.size() - NAMED) + " more";
     }
 
-    /** What the conditions said before, for a status that keeps them. */
-    static List<Fact> before(List<Condition> conditions) {
-        return Stream.of(ConditionType.AUTHENTICATION_REQUIRED, ConditionType.CREDENTIALS_INVALID)
-                .flatMap(type -> Conditions.factOf(conditions, type).stream())
-                .toList();
-    }
-
     /** Secrets of which the pool's conditions have not told yet. */
     static List<KeyProblem> news(List<Condition> before, AccessOutcome outcome) {
         String told = Conditions.find(before, ConditionType.CREDENTIALS_INVALID)

@@ -12,7 +12,6 @@ import dev.tepui.operator.observe.ObservedBackup;
 import dev.tepui.operator.plan.BackupPlan;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,19 +41,20 @@ public final class BackupStatusOf {
     /** The status of a backup that is left as it is. */
     public static BackupStatus paused(Backup backup, Instant now) {
         BackupStatus status = copy(backup);
-        List<Fact> facts = new ArrayList<>();
-        for (ConditionType kept : List.of(ConditionType.READY, ConditionType.RESOURCE_SYNCED)) {
-            Conditions.factOf(conditionsBefore(backup), kept).ifPresent(facts::add);
-        }
-        facts.add(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
-        status.setConditions(Conditions.merge(conditionsBefore(backup), facts, status.getObservedGeneration(), now));
+        List<Fact> facts =
+                List.of(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
+        status.setConditions(Conditions.amend(conditionsBefore(backup), facts, status.getObservedGeneration(), now));
         return status;
     }
 
     /** The status of a backup after a failure that nobody foresaw. */
     public static BackupStatus failed(Backup backup, String message, Instant now) {
-        return withConditions(
-                copy(backup), backup, reconciling(Fact.Truth.UNKNOWN, ConditionReason.RECONCILE_ERROR, message), now);
+        List<Fact> facts = reconciling(Fact.Truth.UNKNOWN, ConditionReason.RECONCILE_ERROR, message);
+        BackupStatus status = copy(backup);
+        Long generation = backup.getMetadata().getGeneration();
+        status.setObservedGeneration(generation);
+        status.setConditions(Conditions.amendAfterError(conditionsBefore(backup), facts, generation, now));
+        return status;
     }
 
     /** What changed from the backup's status to this one. */

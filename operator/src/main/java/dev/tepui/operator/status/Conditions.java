@@ -10,9 +10,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The only place where facts become conditions. */
 public final class Conditions {
+    private static final Set<ConditionType> ACTIVITY =
+            Set.of(ConditionType.RECONCILING, ConditionType.STALLED, ConditionType.PAUSED);
+
     private Conditions() {}
 
     /**
@@ -23,6 +27,28 @@ public final class Conditions {
         return facts.stream()
                 .sorted(Comparator.comparing(Fact::type))
                 .map(fact -> condition(find(before, fact.type()), fact, generation, now))
+                .toList();
+    }
+
+    /**
+     * Conditions after a reconciliation that observed nothing, such as of a paused resource. A condition without a fact
+     * keeps its last value and generation, except those that report what the operator is doing.
+     */
+    static List<Condition> amend(List<Condition> before, List<Fact> facts, Long generation, Instant now) {
+        return keep(before, merge(before, facts, generation, now), ACTIVITY);
+    }
+
+    /** Conditions after a reconcile error. The error resolves nothing, so {@code Stalled} keeps its value too. */
+    static List<Condition> amendAfterError(List<Condition> before, List<Fact> facts, Long generation, Instant now) {
+        return keep(before, merge(before, facts, generation, now), Set.of(ConditionType.PAUSED));
+    }
+
+    private static List<Condition> keep(List<Condition> before, List<Condition> updated, Set<ConditionType> dropped) {
+        return Arrays.stream(ConditionType.values())
+                .flatMap(
+                        type -> find(updated, type)
+                                .or(() -> dropped.contains(type) ? Optional.empty() : find(before, type))
+                                .stream())
                 .toList();
     }
 

@@ -24,6 +24,12 @@ final class ObjectStoreFact {
         List<NodeStatus> failing = telling.stream()
                 .filter(node -> node.objectStore().failure() != null)
                 .toList();
+        if (failing.isEmpty() && telling.size() < observed.answers().size()) {
+            return Optional.of(Fact.isFalse(
+                    ConditionType.OBJECT_STORE_REACHABLE,
+                    ConditionReason.UPDATING,
+                    "Some members have not been restarted with the object store yet."));
+        }
         if (failing.isEmpty()) {
             return Optional.of(Fact.isTrue(
                     ConditionType.OBJECT_STORE_REACHABLE,

@@ -77,6 +77,7 @@ public final class PoolStatusOf {
         List<Fact> facts = facts(observed, plan, outcome, handOver);
         facts.addAll(AccessStatusOf.facts(pool, status.getAccess(), outcome.access()));
         RegionStatusOf.fact(pool, status.getRegions(), outcome.regions()).ifPresent(facts::add);
+        facts.replaceAll(fact -> Unanimity.require(fact, observed, conditionsBefore(pool)));
         status.setConditions(Conditions.merge(
                 conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
         return status;
@@ -97,10 +98,8 @@ public final class PoolStatusOf {
     /** The status of a pool whose deletion waits. */
     public static StoragePoolStatus blocked(StoragePool pool, String message, Instant now) {
         StoragePoolStatus status = copy(pool);
-        List<Fact> facts = new ArrayList<>();
-        Conditions.factOf(conditionsBefore(pool), ConditionType.READY).ifPresent(facts::add);
-        facts.add(Fact.isTrue(ConditionType.STALLED, ConditionReason.TABLES_REMAIN, message));
-        status.setConditions(Conditions.merge(
+        List<Fact> facts = List.of(Fact.isTrue(ConditionType.STALLED, ConditionReason.TABLES_REMAIN, message));
+        status.setConditions(Conditions.amend(
                 conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
         return status;
     }
@@ -108,33 +107,21 @@ public final class PoolStatusOf {
     /** The status of a pool that is left as it is: what was known last, and that it is paused. */
     public static StoragePoolStatus paused(StoragePool pool, Instant now) {
         StoragePoolStatus status = copy(pool);
-        List<Fact> facts = new ArrayList<>();
-        Conditions.factOf(conditionsBefore(pool), ConditionType.READY).ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(pool), ConditionType.OBJECT_STORE_REACHABLE)
-                .ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(pool), ConditionType.TLS_READY).ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(pool), ConditionType.REGIONS_REACHABLE)
-                .ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(pool), ConditionType.ENCRYPTED_AT_REST)
-                .ifPresent(facts::add);
-        facts.addAll(AccessStatusOf.before(conditionsBefore(pool)));
-        Conditions.factOf(conditionsBefore(pool), ConditionType.AUTOSCALING).ifPresent(facts::add);
-        facts.add(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
+        List<Fact> facts =
+                List.of(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
         // It describes the spec that was looked at last: nobody looks at a newer one now.
         Long looked = status.getObservedGeneration();
-        status.setConditions(Conditions.merge(conditionsBefore(pool), facts, looked, now));
+        status.setConditions(Conditions.amend(conditionsBefore(pool), facts, looked, now));
         return status;
     }
 
     /** The status of a pool after a failure that nobody foresaw. */
     public static StoragePoolStatus failed(StoragePool pool, String message, Instant now) {
         StoragePoolStatus status = copy(pool);
-        List<Fact> facts = new ArrayList<>(List.of(
+        List<Fact> facts = List.of(
                 Fact.isUnknown(ConditionType.READY, ConditionReason.RECONCILE_ERROR, message),
-                Fact.isTrue(ConditionType.RECONCILING, ConditionReason.RECONCILE_ERROR, message)));
-        facts.addAll(AccessStatusOf.before(conditionsBefore(pool)));
-        Conditions.factOf(conditionsBefore(pool), ConditionType.AUTOSCALING).ifPresent(facts::add);
-        status.setConditions(Conditions.merge(
+                Fact.isTrue(ConditionType.RECONCILING, ConditionReason.RECONCILE_ERROR, message));
+        status.setConditions(Conditions.amendAfterError(
                 conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
         return status;
     }
@@ -217,18 +204,10 @@ public final class PoolStatusOf {
         } else if (ready.truth() != Fact.Truth.TRUE && ready.reason() != ConditionReason.HIBERNATED) {
             facts.add(Fact.isTrue(ConditionType.RECONCILING, ready.reason(), ready.message()));
         }
-        List<String> low = observed.lowOnStorage();
-        if (!low.isEmpty()) {
-            facts.add(Fact.isTrue(
-                    ConditionType.STORAGE_LOW,
-                    ConditionReason.VOLUMES_ALMOST_FULL,
-                    "The volumes of " + String.join(", ", low) + " are almost full. Groups that find no room on most"
-                            + " of their members take no more data until spec.storage.size is larger or items are"
-                            + " deleted."));
-        }
+        StorageLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
         ObjectStoreFact.of(observed).ifPresent(facts::add);
         EncryptionFact.of(observed).ifPresent(facts::add);
-        TlsFact.of(observed.pool(), plan.tls()).ifPresent(facts::add);
+        TlsFact.of(observed, plan.tls()).ifPresent(facts::add);
         AutoscalingFact.of(observed, outcome.scaled(), conditionsBefore(observed.pool()))
                 .ifPresent(facts::add);
         return facts;

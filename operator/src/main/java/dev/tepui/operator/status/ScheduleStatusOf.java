@@ -56,7 +56,10 @@ public final class ScheduleStatusOf {
         List<Fact> facts = List.of(
                 Fact.isFalse(ConditionType.READY, ConditionReason.INVALID_SCHEDULE, message),
                 Fact.isTrue(ConditionType.STALLED, ConditionReason.INVALID_SCHEDULE, message));
-        return withConditions(status, observed.schedule(), facts, now);
+        withConditions(status, observed.schedule(), facts, now);
+        status.setConditions(
+                Conditions.amend(conditionsBefore(observed.schedule()), facts, status.getObservedGeneration(), now));
+        return status;
     }
 
     /** The status of a schedule that is left as it is. */
@@ -75,7 +78,10 @@ public final class ScheduleStatusOf {
         List<Fact> facts = List.of(
                 Fact.isUnknown(ConditionType.READY, ConditionReason.RECONCILE_ERROR, message),
                 Fact.isTrue(ConditionType.RECONCILING, ConditionReason.RECONCILE_ERROR, message));
-        return withConditions(copy(before), schedule, facts, now);
+        BackupScheduleStatus status = withConditions(copy(before), schedule, facts, now);
+        status.setConditions(
+                Conditions.amendAfterError(conditionsBefore(schedule), facts, status.getObservedGeneration(), now));
+        return status;
     }
 
     /** What changed from the schedule's status to this one. */

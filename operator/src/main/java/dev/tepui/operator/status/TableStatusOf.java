@@ -110,39 +110,23 @@ public final class TableStatusOf {
 
     /** The status of a table whose deletion waits for the user. It serves as before. */
     public static TableStatus deletionBlocked(Table table, ConditionReason reason, String message, Instant now) {
+        List<Fact> facts = List.of(
+                Fact.isTrue(ConditionType.STALLED, reason, message),
+                Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
         TableStatus status = copy(table);
-        List<Fact> facts = new ArrayList<>();
-        Conditions.factOf(conditionsBefore(table), ConditionType.READY).ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(table), ConditionType.INDEXES_ACTIVE).ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(table), ConditionType.STREAM_SINKS_DELIVERING)
-                .ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(table), ConditionType.RECOVERY_AVAILABLE)
-                .ifPresent(facts::add);
-        Conditions.factOf(conditionsBefore(table), ConditionType.REPLICAS_SYNCED)
-                .ifPresent(facts::add);
-        facts.add(Fact.isTrue(ConditionType.STALLED, reason, message));
-        facts.add(Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
-        return withConditions(status, table, facts, now);
+        Long generation = table.getMetadata().getGeneration();
+        status.setObservedGeneration(generation);
+        status.setConditions(Conditions.amend(conditionsBefore(table), facts, generation, now));
+        return status;
     }
 
     /** The status of a table that is left as it is: what was known last, and that it is paused. */
     public static TableStatus paused(Table table, Instant now) {
         TableStatus status = copy(table);
-        List<Fact> facts = new ArrayList<>();
-        for (ConditionType kept : List.of(
-                ConditionType.READY,
-                ConditionType.INDEXES_ACTIVE,
-                ConditionType.STREAM_SINKS_DELIVERING,
-                ConditionType.RECOVERY_AVAILABLE,
-                ConditionType.REPLICAS_SYNCED,
-                ConditionType.RESOURCE_SYNCED,
-                ConditionType.TERMINAL,
-                ConditionType.ADVISORY)) {
-            Conditions.factOf(conditionsBefore(table), kept).ifPresent(facts::add);
-        }
-        facts.add(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
+        List<Fact> facts =
+                List.of(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
         Long looked = status.getObservedGeneration();
-        status.setConditions(Conditions.merge(conditionsBefore(table), facts, looked, now));
+        status.setConditions(Conditions.amend(conditionsBefore(table), facts, looked, now));
         return status;
     }
 
@@ -159,12 +143,15 @@ public final class TableStatusOf {
 
     /** The status of a table after a failure that nobody foresaw. */
     public static TableStatus failed(Table table, String message, Instant now) {
-        List<Fact> facts = new ArrayList<>(List.of(
+        List<Fact> facts = List.of(
                 Fact.isUnknown(ConditionType.READY, ConditionReason.RECONCILE_ERROR, message),
                 Fact.isTrue(ConditionType.RECONCILING, ConditionReason.RECONCILE_ERROR, message),
-                Fact.isUnknown(ConditionType.RESOURCE_SYNCED, ConditionReason.RECONCILE_ERROR, message)));
-        IndexStatusOf.unknown(table, ConditionReason.RECONCILE_ERROR, message).ifPresent(facts::add);
-        return withConditions(copy(table), table, facts, now);
+                Fact.isUnknown(ConditionType.RESOURCE_SYNCED, ConditionReason.RECONCILE_ERROR, message));
+        TableStatus status = copy(table);
+        Long generation = table.getMetadata().getGeneration();
+        status.setObservedGeneration(generation);
+        status.setConditions(Conditions.amendAfterError(conditionsBefore(table), facts, generation, now));
+        return status;
     }
 
     /** What changed from the table's status to this one. */

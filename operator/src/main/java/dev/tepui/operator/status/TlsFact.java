@@ -4,9 +4,12 @@ import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.certificate.MemberTls;
 import dev.tepui.operator.desired.Tls;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
+import dev.tepui.operator.nodeclient.NodeStatus;
+import dev.tepui.operator.observe.ObservedPool;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,7 +19,8 @@ final class TlsFact {
     private TlsFact() {}
 
     /** Empty for a pool without. */
-    static Optional<Fact> of(StoragePool pool, Tls tls) {
+    static Optional<Fact> of(ObservedPool observed, Tls tls) {
+        StoragePool pool = observed.pool();
         if (!tls.mounted()) {
             return Optional.empty();
         }
@@ -32,7 +36,7 @@ final class TlsFact {
             return Optional.of(Fact.isFalse(
                     ConditionType.TLS_READY, ConditionReason.CERTIFICATE_FAILING, String.join(" ", troubles)));
         }
-        if (!tls.encrypted()) {
+        if (!tls.encrypted() || observed.answers().stream().anyMatch(TlsFact::acceptsPlainConnections)) {
             return Optional.of(Fact.isFalse(
                     ConditionType.TLS_READY,
                     ConditionReason.UPDATING,
@@ -44,5 +48,12 @@ final class TlsFact {
                 "Members and the operator talk over TLS alone, applications at "
                         + PoolNames.of(pool).tlsEndpoint()
                         + (PoolTls.isRequired(pool) ? "." : ", or without TLS at port " + Ports.API + ".")));
+    }
+
+    /** A member learns from its mounted Secret that plain connections have ended, up to two minutes later. */
+    private static boolean acceptsPlainConnections(NodeStatus node) {
+        return node.tls() == null
+                || node.tls().members() == null
+                || MemberTls.OPEN.equals(node.tls().members().plain());
     }
 }

@@ -88,6 +88,8 @@ public enum ConditionReason {
     NOBODY_LOOKS("NobodyLooks"),
     /** Not all members know yet what the spec says. */
     MEMBERS_DIFFER("MembersDiffer"),
+    /** A member does not respond to the operator, so a condition about all members cannot be confirmed. */
+    MEMBERS_UNREACHABLE("MembersUnreachable"),
     /** A Secret with a key of clients cannot be used as it is; the message says which, and why. */
     SECRET_UNUSABLE("SecretUnusable"),
     /** The pool serves, with fewer replicas than it should have. */

@@ -1,0 +1,136 @@
+package dev.tepui.operator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tepui.crd.v1alpha1.Authentication;
+import dev.tepui.crd.v1alpha1.PoolObjectStore;
+import dev.tepui.crd.v1alpha1.PoolTls;
+import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.desired.DesiredPool;
+import dev.tepui.operator.desired.NodeDefaults;
+import dev.tepui.operator.desired.Tls;
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.nodeclient.Answer;
+import dev.tepui.operator.nodeclient.NodeStatus;
+import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.plan.PoolPlan;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Conditions that sum over members, while the member default-b-0 is unreachable or behind. */
+class MemberReportsTest {
+    private static final String COMPLIANT = """
+            {"node": "%s", "ready": true, "groups": [], "access": {"authentication": "Required"},
+             "encryption": {"key": "key-1", "percent": 100}, "objectStore": {"configured": true},
+             "tls": {"members": {"plain": "Closed"}}, "disk": {"low": false}}""";
+    private static final List<ConditionType> ABOUT_ALL = List.of(
+            ConditionType.ENCRYPTED_AT_REST,
+            ConditionType.AUTHENTICATION_REQUIRED,
+            ConditionType.TLS_READY,
+            ConditionType.OBJECT_STORE_REACHABLE);
+    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+    private final StoragePool pool = JSON.unmarshal(readPool(), StoragePool.class);
+
+    private static String readPool() {
+        try {
+            return Files.readString(Path.of("src/test/resources/golden/pool/encrypts-its-files/in-pool.yaml"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @BeforeEach
+    void requireEverything() {
+        pool.getSpec().setAuthentication(Authentication.REQUIRED);
+        pool.getSpec().setTls(JSON.unmarshal("{}", PoolTls.class));
+        pool.getSpec()
+                .setObjectStore(JSON.unmarshal(
+                        "{\"persistentVolumeClaim\": {\"claimName\": \"objects\"}}", PoolObjectStore.class));
+    }
+
+    /** {@code reportOrNull} is that of default-b-0. */
+    private List<Condition> reconcile(String reportOrNull) {
+        Map<String, Answer<NodeStatus>> members = new LinkedHashMap<>();
+        for (String host : Member.hosts(pool)) {
+            String name = host.substring(0, host.indexOf('.'));
+            String report = name.equals("default-b-0") ? reportOrNull : COMPLIANT;
+            members.put(
+                    host,
+                    report == null
+                            ? new Answer.Unreachable<>("refused")
+                            : new Answer.Ok<>(JSON.unmarshal(report.formatted(name), NodeStatus.class)));
+        }
+        ObservedPool observed =
+                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), Map.of());
+        Tls tls = JSON.unmarshal(
+                "{\"mounted\": true, \"encrypted\": true, \"missing\": [], \"troubles\": []}", Tls.class);
+        NodeDefaults defaults = new NodeDefaults("image", List.of(), "http://operator", "https://operator");
+        PoolPlan plan = PoolPlan.of(
+                observed, DesiredPool.of(pool, defaults, tls, Map.of()), Instant.EPOCH, Duration.ofMinutes(10));
+        PoolOutcome outcome = new PoolOutcome(
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                plan.cells(),
+                AccessOutcome.FINE,
+                RegionOutcome.FINE);
+        pool.setStatus(PoolStatusOf.compute(observed, plan, outcome, false, Instant.EPOCH));
+        return pool.getStatus().getConditions();
+    }
+
+    private static List<String> values(List<Condition> conditions) {
+        return ABOUT_ALL.stream()
+                .map(type -> Conditions.find(conditions, type).orElseThrow().getStatus())
+                .toList();
+    }
+
+    @Test
+    void shouldBecomeTrueOnlyWhenEveryMemberHasReported() {
+        assertThat(values(reconcile(null))).containsOnly("Unknown");
+        assertThat(values(reconcile("{\"node\": \"%s\", \"groups\": []}"))).containsOnly("False");
+        assertThat(values(reconcile(null))).containsOnly("Unknown");
+        assertThat(values(reconcile(COMPLIANT))).containsOnly("True");
+    }
+
+    @Test
+    void shouldStayTrueDuringARestartUntilTheSpecChanges() {
+        reconcile(COMPLIANT);
+
+        assertThat(values(reconcile(null))).containsOnly("True");
+        pool.getMetadata().setGeneration(pool.getMetadata().getGeneration() + 1);
+        assertThat(values(reconcile(null))).containsOnly("Unknown");
+    }
+
+    @Test
+    void shouldNotReportTlsWhileAMemberAcceptsPlainConnections() {
+        assertThat(Conditions.isFalse(reconcile(COMPLIANT.replace("Closed", "Open")), ConditionType.TLS_READY))
+                .isTrue();
+    }
+
+    @Test
+    void shouldKeepStorageLowUntilThatMemberReportsFreeSpace() {
+        reconcile(COMPLIANT.replace("\"low\": false", "\"low\": true"));
+
+        assertThat(Conditions.isTrue(reconcile(null), ConditionType.STORAGE_LOW))
+                .isTrue();
+        assertThat(Conditions.find(reconcile(COMPLIANT), ConditionType.STORAGE_LOW))
+                .isEmpty();
+        assertThat(Conditions.find(reconcile(null), ConditionType.STORAGE_LOW)).isEmpty();
+    }
+}
