@@ -105,9 +105,10 @@ public class OperatorMain implements QuarkusApplication {
         } catch (RuntimeException e) {
             LOG.error(
                     StartupRetry.isMisconfiguration(e)
-                            ? "The controllers cannot start. Are the custom resource definitions installed, do all namespaces"
-                                    + " exist that are watched, and may the operator read them?"
-                            : "The controllers did not start after repeated attempts. Check the Kubernetes API server and the network.",
+                            ? "The controllers cannot start. Are the custom resource definitions installed, do all"
+                                    + " namespaces exist that are watched, and may the operator read them?"
+                            : "The controllers did not start after repeated attempts. Check the Kubernetes API"
+                                    + " server and the network.",
                     e);
             return NOT_STARTED;
         }

@@ -26,6 +26,8 @@ final class StartupRetry {
     private StartupRetry() {}
 
     /** Throws the step's failure if it is a misconfiguration or the attempts are used up. */
+    // A backoff has no condition to await, and the main thread has nothing else to do.
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava")
     static void run(Runnable step) throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {

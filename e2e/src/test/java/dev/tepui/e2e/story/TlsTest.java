@@ -30,7 +30,9 @@ class TlsTest {
         try {
             objects.forEach(cluster::apply);
             objects.forEach(cluster::awaitReady);
-            await("TLSReady").atMost(Duration.ofSeconds(120)).until(() -> cluster.condition("secure", "TLSReady"), "True"::equals);
+            await("TLSReady")
+                    .atMost(Duration.ofSeconds(120))
+                    .until(() -> cluster.condition("secure", "TLSReady"), "True"::equals);
         } finally {
             objects.reversed().forEach(cluster::remove);
         }
