@@ -46,16 +46,18 @@ class TimeToLiveTest {
         assertRefused(() -> update(table, "expires", false), "TimeToLive is already disabled");
 
         update(table, "expires", true);
-        await().atMost(PATIENCE).until(() -> describe(table).timeToLiveStatus() == TimeToLiveStatus.ENABLED);
+        assertThat(describe(table).timeToLiveStatus()).isEqualTo(TimeToLiveStatus.ENABLED);
         assertThat(describe(table).attributeName()).isEqualTo("expires");
-        assertRefused(() -> update(table, "expires", true), "TimeToLive is already enabled");
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertRefused(() -> update(table, "expires", true), "TimeToLive is already enabled"));
         assertRefused(() -> update(table, "other", true), DIFFERENT);
         assertRefused(() -> update(table, "other", false), DIFFERENT);
 
         update(table, "expires", false);
         await().atMost(PATIENCE).until(() -> describe(table).timeToLiveStatus() == TimeToLiveStatus.DISABLED);
         update(table, "other", true);
-        await().atMost(PATIENCE).until(() -> describe(table).timeToLiveStatus() == TimeToLiveStatus.ENABLED);
+        assertThat(describe(table).timeToLiveStatus()).isEqualTo(TimeToLiveStatus.ENABLED);
         assertThat(describe(table).attributeName()).isEqualTo("other");
     }
 

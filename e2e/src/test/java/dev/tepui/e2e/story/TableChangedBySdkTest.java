@@ -15,7 +15,6 @@ import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescr
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import software.amazon.awssdk.services.dynamodb.model.Tag;
-import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 
 /** An application changes tables with the AWS SDK; what the platform team applies stays the platform team's. */
 class TableChangedBySdkTest {
@@ -97,16 +96,13 @@ class TableChangedBySdkTest {
         cluster.awaitReady(name);
         try (DynamoDbClient client = cluster.dynamoDb()) {
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> client.describeTimeToLive(request -> request.tableName(name))
-                            .timeToLiveDescription()
-                            .timeToLiveStatus()
-                            .equals(TimeToLiveStatus.ENABLED));
-            assertThatThrownBy(() -> updateTimeToLive(client, name, false))
-                    .isInstanceOfSatisfying(
-                            DynamoDbException.class,
-                            refused -> assertThat(refused.awsErrorDetails().errorCode())
-                                    .isEqualTo("ValidationException"))
-                    .hasMessageContaining("spec.timeToLive.enabled");
+                    .untilAsserted(() -> assertThatThrownBy(() -> updateTimeToLive(client, name, false))
+                            .isInstanceOfSatisfying(
+                                    DynamoDbException.class,
+                                    refused -> assertThat(
+                                                    refused.awsErrorDetails().errorCode())
+                                            .isEqualTo("ValidationException"))
+                            .hasMessageContaining("spec.timeToLive.enabled"));
         }
         cluster.delete(name);
         cluster.awaitGone(name);

@@ -129,9 +129,10 @@ final class StoredDataWriter {
         }
         StoredContent.secondWrites().forEach(this::order);
         await().atMost(PATIENCE)
-                .until(() -> client.order("DescribeTimeToLive", new JsonObject().put("TableName", "sessions"))
-                        .encode()
-                        .contains("ENABLED"));
+                .until(() -> new JsonObject(client.admin("GET", "/v1/tables/sessions", ""))
+                        .getJsonObject("timeToLive")
+                        .getString("status")
+                        .equals("ENABLED"));
         await().atMost(PATIENCE)
                 .until(() -> client.admin("GET", "/v1/tables/feed", "").contains("\"lastFailure\""));
         client.admin("POST", "/v1/groups/" + (GROUPS - 1) + "/split", "{}");

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds the table of a request. This node's catalogue may be a moment old, so a table or an index that it does not
@@ -141,6 +142,12 @@ final class TableLookup {
             }
             return table;
         });
+    }
+
+    /** Waits until a table meets a condition or no longer exists, but at most for {@code maxMillis}. */
+    CompletionStage<?> await(String name, Predicate<Table> condition, long maxMillis) {
+        return tables.latestWhen(
+                catalogue -> catalogue.get(name) == null || condition.test(catalogue.get(name)), maxMillis);
     }
 
     /** From what a table that has been found is being restored; null when it is not. */

@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.table.TableChange;
+import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
@@ -10,6 +11,12 @@ import java.util.concurrent.CompletionStage;
 
 /** UpdateTimeToLive: lets items of a table expire, or no longer, through the operator where there is one. */
 final class UpdateTimeToLive implements Operation {
+    /**
+     * DescribeTimeToLive reports ENABLED while the groups still index the existing items. A client that then changes
+     * the setting waits this long for them, instead of being rejected at once.
+     */
+    private static final long ENABLING_WAIT_MILLIS = 10_000;
+
     private final TableLookup tables;
     private final Provisioning provisioning;
 
@@ -22,6 +29,12 @@ final class UpdateTimeToLive implements Operation {
     public CompletionStage<Answer> handle(Call call) {
         String name = TableName.of(call.request());
         TimeToLiveSpecification wanted = TimeToLiveJson.read(call.request());
+        return tables.await(
+                        name, table -> table.timeToLive().status() != TimeToLive.Status.ENABLING, ENABLING_WAIT_MILLIS)
+                .thenCompose(enabled -> update(call, name, wanted));
+    }
+
+    private CompletionStage<Answer> update(Call call, String name, TimeToLiveSpecification wanted) {
         return tables.findForChange(call, name).thenCompose(table -> {
             if (table == null) {
                 throw ApiError.tableNotFound(name);

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -43,6 +44,8 @@ public final class ReplicatedTables implements Tables {
 
     /** A follower is a heartbeat behind at most; asking so often costs nothing. */
     private static final long POLL_MILLIS = 2;
+
+    private static final long CONDITION_POLL_MILLIS = 50;
 
     /** Above the router's own deadline it makes no sense to wait: the replica is cut off or far behind. */
     private static final long CATCH_UP_MILLIS = 5_000;
@@ -161,6 +164,25 @@ public final class ReplicatedTables implements Tables {
             awaitApplied(index, scheduler.nowMillis() + CATCH_UP_MILLIS, result);
             return result;
         });
+    }
+
+    @Override
+    public CompletionStage<Catalogue> latestWhen(Predicate<Catalogue> condition, long maxMillis) {
+        long deadline = scheduler.nowMillis() + maxMillis;
+        return latest().thenCompose(first -> {
+            CompletableFuture<Catalogue> result = new CompletableFuture<>();
+            awaitCondition(condition, deadline, result);
+            return result;
+        });
+    }
+
+    private void awaitCondition(Predicate<Catalogue> condition, long deadline, CompletableFuture<Catalogue> result) {
+        Catalogue catalogue = current();
+        if (condition.test(catalogue) || scheduler.nowMillis() >= deadline) {
+            result.complete(catalogue);
+        } else {
+            scheduler.schedule(() -> awaitCondition(condition, deadline, result), CONDITION_POLL_MILLIS);
+        }
     }
 
     private void awaitApplied(long index, long deadline, CompletableFuture<Catalogue> result) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** The pool's tables. Methods never block; stages fail as those of {@code placement.Groups} do. */
 public interface Tables {
@@ -26,6 +27,11 @@ public interface Tables {
 
     /** The catalogue with every change acknowledged before the call. */
     CompletionStage<Catalogue> latest();
+
+    /** Like {@link #latest}, but waits until a condition holds or {@code maxMillis} have passed. */
+    default CompletionStage<Catalogue> latestWhen(Predicate<Catalogue> condition, long maxMillis) {
+        return latest();
+    }
 
     /**
      * A table as it is now; null when there is none. A client that repeats its request sees it as the first time, so

@@ -29,11 +29,15 @@ public final class TimeToLiveJson {
         }
     }
 
-    /** Writes the member TimeToLiveDescription. */
+    /**
+     * Writes the member TimeToLiveDescription. As in DynamoDB, ENABLED means that items will expire, even if their
+     * deletion has not begun. The admin API, and so a Table's status, reports ENABLING until it has.
+     */
     public static void write(JsonOutput out, TimeToLive timeToLive) {
+        TimeToLive.Status status = timeToLive.wanted() == null ? timeToLive.status() : TimeToLive.Status.ENABLED;
         out.name("TimeToLiveDescription")
                 .beginObject()
-                .member("TimeToLiveStatus", timeToLive.status().name())
+                .member("TimeToLiveStatus", status.name())
                 .member("AttributeName", timeToLive.attribute())
                 .endObject();
     }
