@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Storage nodes of earlier commits, built from the repository's history. */
 final class ReleasedProgram {
-    private ReleasedProgram() {}
+    private static final Pattern DEPENDENCY = Pattern.compile("<dependency>.*?</dependency>", Pattern.DOTALL);
+
+private ReleasedProgram() {}
 
     /**
      * The checkout of a commit with its storage node built, in the target directory, once until that is cleaned.
@@ -42,8 +45,8 @@ final class ReleasedProgram {
         Path archive = checkout.resolve("checkout.tar");
         SystemTool.run("git", "-C", root.toString(), "archive", "--output=" + archive, commit);
         SystemTool.run("tar", "-xf", archive.toString(), "-C", checkout.toString());
-        SystemTool.run(
-                "env",
+        removeTestDependencies(checkout.resolve("storage-node/pom.xml"));
+SystemTool.run( "env",
                 // It compiles once: the optimizing compiler takes longer than it saves.
                 "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
                 "mvn",
@@ -55,5 +58,18 @@ final class ReleasedProgram {
                 "-Dquick",
                 "-Dmaven.test.skip=true",
                 "package");
+    }
+
+    /**
+     * Maven downloads test dependencies even when it skips the tests, and those of earlier releases include DynamoDB
+     * Local, which is not under an open-source licence.
+     */
+    private static void removeTestDependencies(Path pom) throws IOException {
+        String without = DEPENDENCY.matcher(Files.readString(pom))
+                .replaceAll(found -> found.group().contains("<scope>test</scope>") ? "" : "$0");
+        if (without.contains("DynamoDBLocal")) {
+            throw new IllegalStateException(pom + " still depends on DynamoDB Local");
+        }
+        Files.writeString(pom, without);
     }
 }

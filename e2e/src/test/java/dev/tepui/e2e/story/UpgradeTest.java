@@ -1,5 +1,8 @@
 package dev.tepui.e2e.story;
 
+import java.util.Map;
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,6 +20,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.BackupStatus;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +42,8 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
 @Timeout(360)
 class UpgradeTest {
     private static final String RELEASED = "b0b7db4";
-    private static final String TABLE = "ledger";
+    private static final String LATEST_RELEASE = "2478ad90";
+private static final String TABLE = "ledger";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Nodes start several times here, each with half a processor. */
@@ -102,6 +108,54 @@ class UpgradeTest {
         }
     }
 
+    /** Backups of the latest release, and those made while both releases run, are restored after the upgrade. */
+    @Test
+    void shouldKeepBackupsAndTheControlPlaneWorkingDuringAnUpgrade() {
+        AtomicReference<ProjectFiles> found = new AtomicReference<>();
+        Possible.orSkip(() -> found.set(ReleasedProgram.of(LATEST_RELEASE)));
+        pool = StandalonePool.start(found.get(), directory, 3, FAST_START);
+        try (DynamoDbClient client = DynamoDbClients.of(uri(pool.addresses().get(LEADER)))) {
+            await().atMost(PATIENCE).until(() -> version(LEADER).path("current").asInt() == 8);
+            createTable(client);
+            client.updateContinuousBackups(table -> table.tableName(TABLE)
+                    .pointInTimeRecoverySpecification(recovery -> recovery.pointInTimeRecoveryEnabled(true)));
+            String before = putAndBackUp(client, "before");
+
+            restart(LEADER, present);
+            restart(0, present);
+            client.updateTimeToLive(table -> table.tableName(TABLE)
+                    .timeToLiveSpecification(ttl -> ttl.enabled(true).attributeName("expires")));
+            String during = putAndBackUp(client, "during");
+            // The release can still open all that the new members have written.
+            restart(0, found.get());
+            assertThat(version(LEADER).path("current").asInt()).isEqualTo(8);
+
+            restart(0, present);
+            restart(1, present);
+            await().atMost(PATIENCE).until(() -> version(LEADER).path("current").asInt() > 8);
+            client.restoreTableFromBackup(table -> table.targetTableName("before").backupArn(before));
+            client.restoreTableFromBackup(table -> table.targetTableName("during").backupArn(during));
+            client.restoreTableToPointInTime(table -> table.targetTableName("latest").sourceTableName(TABLE).useLatestRestorableTime(true));
+
+            assertThat(Stream.of("before", "during", "latest").map(table -> count(client, table))).containsExactly(1, 2, 2);
+        } finally {
+            pool.close();
+        }
+    }
+
+    private static String putAndBackUp(DynamoDbClient client, String key) {
+        client.putItem(item -> item.tableName(TABLE).item(Map.of("pk", AttributeValue.fromS(key))));
+        String arn = client.createBackup(backup -> backup.tableName(TABLE).backupName(key)).backupDetails().backupArn();
+        await().atMost(PATIENCE).until(() -> client.describeBackup(backup -> backup.backupArn(arn))
+                .backupDescription().backupDetails().backupStatus() == BackupStatus.AVAILABLE);
+        return arn;
+    }
+
+    private static int count(DynamoDbClient client, String table) {
+        client.waiter().waitUntilTableExists(restored -> restored.tableName(table), DynamoDbClients::quickly);
+        return client.scan(scan -> scan.tableName(table).consistentRead(true)).count();
+    }
+
     private static URI uri(InetSocketAddress address) {
         return URI.create("http://" + address.getHostString() + ":" + address.getPort());
     }
@@ -126,10 +180,9 @@ class UpgradeTest {
 
     /** Starts a member again with a program; the pool is whole before and after. */
     private void run(int member, ProjectFiles program) {
-        pool.restart(member, program, FAST_START);
-        pool.awaitReady(member);
-        awaitWrites();
-    }
+        restart(member, program); awaitWrites(); }
+
+private void restart(int member, ProjectFiles program) { pool.restart(member, program, FAST_START); pool.awaitReady(member); }
 
     private void awaitWrites() {
         int before = ledger.size();
