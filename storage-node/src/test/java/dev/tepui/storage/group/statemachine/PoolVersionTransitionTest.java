@@ -73,7 +73,7 @@ class PoolVersionTransitionTest {
                 .hasMessage("pool of unknown version " + newer);
         assertThat(version()).isEqualTo(PoolVersion.FIRST);
 
-        store("02" + "02" + "00000001" + "0" + newer);
+        store("02" + "02" + "00000001" + "%02x".formatted(newer));
         assertThatThrownBy(() -> new GroupStateMachine(Shard.CATALOGUE, store))
                 .isInstanceOf(EncodingException.class)
                 .hasMessage("pool of unknown version " + newer);
