@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class ReleasedProgram {
     private static final Pattern DEPENDENCY = Pattern.compile("<dependency>.*?</dependency>", Pattern.DOTALL);
 
-private ReleasedProgram() {}
+    private ReleasedProgram() {}
 
     /**
      * The checkout of a commit with its storage node built, in the target directory, once until that is cleaned.
@@ -46,7 +46,8 @@ private ReleasedProgram() {}
         SystemTool.run("git", "-C", root.toString(), "archive", "--output=" + archive, commit);
         SystemTool.run("tar", "-xf", archive.toString(), "-C", checkout.toString());
         removeTestDependencies(checkout.resolve("storage-node/pom.xml"));
-SystemTool.run( "env",
+        SystemTool.run(
+                "env",
                 // It compiles once: the optimizing compiler takes longer than it saves.
                 "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
                 "mvn",
@@ -65,7 +66,8 @@ SystemTool.run( "env",
      * Local, which is not under an open-source licence.
      */
     private static void removeTestDependencies(Path pom) throws IOException {
-        String without = DEPENDENCY.matcher(Files.readString(pom))
+        String without = DEPENDENCY
+                .matcher(Files.readString(pom))
                 .replaceAll(found -> found.group().contains("<scope>test</scope>") ? "" : "$0");
         if (without.contains("DynamoDBLocal")) {
             throw new IllegalStateException(pom + " still depends on DynamoDB Local");

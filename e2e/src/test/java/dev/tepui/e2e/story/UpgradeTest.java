@@ -1,8 +1,5 @@
 package dev.tepui.e2e.story;
 
-import java.util.Map;
-import java.util.stream.Stream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,16 +17,18 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.BackupStatus;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.BackupStatus;
 import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
 import software.amazon.awssdk.services.dynamodb.model.VectorDistanceFunction;
 import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
@@ -43,7 +42,7 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
 class UpgradeTest {
     private static final String RELEASED = "b0b7db4";
     private static final String LATEST_RELEASE = "2478ad90";
-private static final String TABLE = "ledger";
+    private static final String TABLE = "ledger";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Nodes start several times here, each with half a processor. */
@@ -133,11 +132,15 @@ private static final String TABLE = "ledger";
             restart(0, present);
             restart(1, present);
             await().atMost(PATIENCE).until(() -> version(LEADER).path("current").asInt() > 8);
-            client.restoreTableFromBackup(table -> table.targetTableName("before").backupArn(before));
-            client.restoreTableFromBackup(table -> table.targetTableName("during").backupArn(during));
-            client.restoreTableToPointInTime(table -> table.targetTableName("latest").sourceTableName(TABLE).useLatestRestorableTime(true));
+            client.restoreTableFromBackup(
+                    table -> table.targetTableName("before").backupArn(before));
+            client.restoreTableFromBackup(
+                    table -> table.targetTableName("during").backupArn(during));
+            client.restoreTableToPointInTime(table ->
+                    table.targetTableName("latest").sourceTableName(TABLE).useLatestRestorableTime(true));
 
-            assertThat(Stream.of("before", "during", "latest").map(table -> count(client, table))).containsExactly(1, 2, 2);
+            assertThat(Stream.of("before", "during", "latest").map(table -> count(client, table)))
+                    .containsExactly(1, 2, 2);
         } finally {
             pool.close();
         }
@@ -145,9 +148,15 @@ private static final String TABLE = "ledger";
 
     private static String putAndBackUp(DynamoDbClient client, String key) {
         client.putItem(item -> item.tableName(TABLE).item(Map.of("pk", AttributeValue.fromS(key))));
-        String arn = client.createBackup(backup -> backup.tableName(TABLE).backupName(key)).backupDetails().backupArn();
-        await().atMost(PATIENCE).until(() -> client.describeBackup(backup -> backup.backupArn(arn))
-                .backupDescription().backupDetails().backupStatus() == BackupStatus.AVAILABLE);
+        String arn = client.createBackup(backup -> backup.tableName(TABLE).backupName(key))
+                .backupDetails()
+                .backupArn();
+        await().atMost(PATIENCE)
+                .until(() -> client.describeBackup(backup -> backup.backupArn(arn))
+                                .backupDescription()
+                                .backupDetails()
+                                .backupStatus()
+                        == BackupStatus.AVAILABLE);
         return arn;
     }
 
@@ -180,9 +189,14 @@ private static final String TABLE = "ledger";
 
     /** Starts a member again with a program; the pool is whole before and after. */
     private void run(int member, ProjectFiles program) {
-        restart(member, program); awaitWrites(); }
+        restart(member, program);
+        awaitWrites();
+    }
 
-private void restart(int member, ProjectFiles program) { pool.restart(member, program, FAST_START); pool.awaitReady(member); }
+    private void restart(int member, ProjectFiles program) {
+        pool.restart(member, program, FAST_START);
+        pool.awaitReady(member);
+    }
 
     private void awaitWrites() {
         int before = ledger.size();
