@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class ClusterVariantsProcessTest {
     private static final String POLICY = "/apis/networking.k8s.io/v1/namespaces/shop/networkpolicies/default-members";
-    private static final String STATEFUL_SET = "/apis/apps/v1/namespaces/shop/statefulsets/default-a";
+    private static final String STATEFUL_SET = "/apis/apps/v1/namespaces/shop/statefulsets/default-";
     private static final String POD = "/api/v1/namespaces/shop/pods/default-a-0";
 
     @TempDir
@@ -68,11 +68,17 @@ class ClusterVariantsProcessTest {
                 spec: {containers: [{name: storage-node, image: tepui/storage-node:does-not-exist}]}
                 """);
 
-        // No controller runs here. This generation says that it has seen every later change of the partition.
-        api.mergePatch(STATEFUL_SET + "/status", """
-                {"status": {"observedGeneration": 1000, "replicas": 1, "readyReplicas": 0, "updatedReplicas": 0,
-                 "currentRevision": "good", "updateRevision": "good"}}""");
+        reportPods("b", 1);
+        reportPods("c", 1);
+        reportPods("a", 0);
 
         operator.awaitGone(POD);
+    }
+
+    /** No controller runs here. The high generation reports that it has seen every later change of the partition. */
+    private static void reportPods(String zone, int readyAndUpdated) throws IOException, InterruptedException {
+        api.mergePatch(STATEFUL_SET + zone + "/status", """
+                {"status": {"observedGeneration": 1000, "replicas": 1, "readyReplicas": %1$d, "updatedReplicas": %1$d,
+                 "currentRevision": "good", "updateRevision": "good"}}""".formatted(readyAndUpdated));
     }
 }

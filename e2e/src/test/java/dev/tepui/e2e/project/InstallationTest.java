@@ -82,7 +82,7 @@ class InstallationTest {
         typeAll("Install");
         terminal.run("kubectl apply --namespace default -f -", POOL);
         typeAll("Upgrade");
-        typeAll("Upgrade");
+        assertThatAnUpgradeWithAnotherValueKeepsAuthentication();
         typeAll("Uninstall");
         typeAll("Install");
     }
@@ -112,6 +112,17 @@ class InstallationTest {
                     .isEqualTo(wanted.getSpec().getVersions().getFirst().getSchema());
         }
         typeAll("Uninstall");
+    }
+
+    private void assertThatAnUpgradeWithAnotherValueKeepsAuthentication() {
+        for (String command : ManualCommands.of(PAGE, "Upgrade")) {
+            if (command.startsWith("helm ")) {
+                terminal.run(
+                        command.startsWith("helm upgrade") ? command + " --set storageNode.image.tag=pinned" : command);
+            }
+        }
+        assertThat(terminal.run("helm get values tepui --namespace tepui-system"))
+                .contains("authentication: Required", "tag: pinned");
     }
 
     private void typeAll(String heading) {

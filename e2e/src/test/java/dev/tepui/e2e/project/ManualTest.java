@@ -62,6 +62,34 @@ class ManualTest {
         }
     }
 
+    /** Without the flag, one {@code --set} resets every other value, such as {@code authentication}. */
+    @Test
+    void shouldKeepEarlierValuesInEveryHelmUpgrade() throws IOException {
+        assertThat(linesWith("helm upgrade "))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("--reset-then-reuse-values"));
+    }
+
+    /** Unlike other commands, kubectl 1.32's explain does not resolve a singular name with a group. */
+    @Test
+    void shouldExplainResourcesOfAGroupByTheirPlural() throws IOException {
+        assertThat(linesWith("kubectl explain "))
+                .isNotEmpty()
+                .noneMatch(line -> line.matches(".*kubectl explain \\w*[^s]\\.tepui\\.dev.*"));
+    }
+
+    private static List<String> linesWith(String text) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Path page : pages()) {
+            if (!page.getParent().endsWith("decisions")) {
+                Files.readAllLines(page).stream()
+                        .filter(line -> line.contains(text))
+                        .forEach(lines::add);
+            }
+        }
+        return lines;
+    }
+
     private static boolean leadsSomewhere(Path page, String link) throws IOException {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
