@@ -9,11 +9,19 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
+import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.ServiceAccountResource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +84,48 @@ class ApplicationWithServiceAccountTest {
                     .delete());
             List.of(own, neighbours).forEach(cluster::delete);
         }
+    }
+
+    @Story
+    void shouldRejectTheTokenOfADeletedServiceAccount(StoryCluster cluster) throws Exception {
+        String name = cluster.uniqueName("leaked");
+        ServiceAccountResource account = kubernetes(cluster)
+                .serviceAccounts()
+                .inNamespace(StoryCluster.NAMESPACE)
+                .resource(new ServiceAccountBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .build());
+        account.create();
+        // Two different tokens, because members and the API server reuse a review for some seconds.
+        String used = token(account, 600);
+        String copied = token(account, 700);
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(logIn(http, cluster, used)).contains("SecretAccessKey");
+
+            account.delete();
+
+            await().atMost(PATIENCE).until(() -> logIn(http, cluster, copied).contains("has been deleted"));
+        }
+    }
+
+    private static String token(ServiceAccountResource account, long seconds) {
+        TokenRequest request = new TokenRequestBuilder()
+                .withNewSpec()
+                .withAudiences("tepui.dev")
+                .withExpirationSeconds(seconds)
+                .endSpec()
+                .build();
+        return account.tokenRequest(request).getStatus().getToken();
+    }
+
+    private static String logIn(HttpClient http, StoryCluster cluster, String token)
+            throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.endpoint() + "/credentials"))
+                .header("Authorization", token)
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
     private static KubernetesClient kubernetes(StoryCluster cluster) {
