@@ -151,7 +151,8 @@ record KeyBranches(List<Range> ranges, Overlap overlap, Form form, Condition fil
             }
             boolean isPlain = rest.stream().noneMatch(part -> isAbout(part, partition) || isAbout(part, sort))
                     && sorts.ranges().stream().allMatch(conditions -> conditions.size() <= 1);
-            boolean rejectsOverlap = sorts.areBranches() ? isPlain : partitions.areBranches();
+            // DynamoDB is only known to reject overlaps among branches that each fix the partition key.
+            boolean rejectsOverlap = partitions.areBranches() && !sorts.areBranches();
             return new Branch(
                     ranges,
                     rejectsOverlap ? Overlap.REFUSED : Overlap.ALLOWED,

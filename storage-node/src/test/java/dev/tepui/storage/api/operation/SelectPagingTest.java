@@ -227,7 +227,7 @@ class SelectPagingTest {
             (h = 'a' AND r <> 1) OR (h = 'a' AND r = 2)            | false
             (h = 'a' AND NOT r = 1) OR (h = 'a' AND r = 2)         | false
             (h = 'a' AND r > 1 AND r < 5) OR (h = 'a' AND r = 2)   | false
-            h = 'a' AND (r > 1 OR r = 2)                           | true
+            h = 'a' AND (r > 1 OR r = 2)                           | false
             h = 'a' AND (r > 1 OR r = 1)                           | false
             h = 'a' AND (r > 1 AND r < 5 OR r = 2)                 | false
             h = 'a' AND (p = 1 OR p = 1)                           | false
