@@ -28,7 +28,7 @@ public record Exchange(Supplier<ApiModel> model, Provisioning provisioning, Stri
                         stores,
                         scratch,
                         pool.tables()::current,
-                        new ArchiveEnds(pool.groups(), pool.tables()::current, System::currentTimeMillis)::of,
+                        new ArchiveEnds(pool.groups(), pool.tables()::current, pool.clock()::timestampMillis)::of,
                         () -> model.get().input("ExportTableToPointInTime")),
                 Job.Import.class,
                 new Importing(new Importing.Parts(
