@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** Nodes of one pool as processes, on addresses {@code 127.52.0.1} and up: first those of cell 0, then of cell 1, … */
+/** Nodes of one pool as processes, on addresses of the pool's own network: first those of cell 0, then of cell 1, … */
 final class PoolOfProcesses implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(120);
     static final String TABLE = "orders";
@@ -22,7 +23,13 @@ final class PoolOfProcesses implements AutoCloseable {
     /** With which a pool of one cell begins. */
     static final int GROUPS = 3;
 
+    private static final AtomicInteger POOLS = new AtomicInteger();
+
     final List<NodeProcess> nodes = new ArrayList<>();
+
+    /** Pools of independent test classes run at the same time as others. */
+    private final String network = "127.52." + POOLS.getAndIncrement() % 256 + ".";
+
     private final Path root;
     private final List<String> zones;
     private final Map<String, String> environment = new HashMap<>();
@@ -50,7 +57,7 @@ final class PoolOfProcesses implements AutoCloseable {
         List<String> members = new ArrayList<>();
         for (int zone = 0; zone < zones.size(); zone++) {
             for (int cell = 0; cell < cells; cell++) {
-                members.add(zones.get(zone) + "/127.52.0." + (1 + cell * zones.size() + zone));
+                members.add(zones.get(zone) + "/" + network + (1 + cell * zones.size() + zone));
             }
         }
         return String.join(",", members);
@@ -60,7 +67,7 @@ final class PoolOfProcesses implements AutoCloseable {
     void startCell() {
         int cell = nodes.size() / zones.size();
         for (String zone : zones) {
-            NodeProcess node = new NodeProcess(root, zone + "-" + cell, "127.52.0." + (nodes.size() + 1))
+            NodeProcess node = new NodeProcess(root, zone + "-" + cell, network + (nodes.size() + 1))
                     .with("TEPUI_ZONE", zone)
                     .with("TEPUI_MEMBERS", members(cell + 1))
                     .with("TEPUI_FORM", "operator")
