@@ -289,7 +289,7 @@ class RefusalTest {
     /** As many structures as fit into a request, each with two members missing and a text ten times its size. */
     @Test
     void shouldBoundWhatItTells() {
-        String statements = "{},".repeat(1_000_000) + "{}";
+        String statements = "{},".repeat(100_000) + "{}";
 
         assertThat(refusal("UpdateTable", "{'TableName':'orders','AttributeDefinitions':[" + statements + "]}"))
                 .startsWith(
@@ -298,6 +298,10 @@ class RefusalTest {
         assertThat(refusal("BatchExecuteStatement", "{'Statements':[" + statements + "]}"))
                 .startsWith("100 validation errors detected: Value '[BatchStatementRequest(statement=null, ")
                 .hasSizeLessThan(100_000);
+        assertThat(refusal(
+                        "UpdateTable",
+                        "{'TableName':'orders','AttributeDefinitions':[" + "{},".repeat(1_000_000) + "{}]}"))
+                .isEqualTo("AttributeDefinitions exceeds max size");
     }
 
     /** What is wrong with them is told with values, in other words. */
