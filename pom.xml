@@ -19,7 +19,7 @@
 
   <properties>
     <!-- All tests of a module together. -->
-    <test.timeout.seconds>2400</test.timeout.seconds>
+    <test.timeout.seconds>3000</test.timeout.seconds>
     <!-- More arguments for the tests' JVM. -->
     <argLine/>
     <maven.compiler.release>21</maven.compiler.release>
