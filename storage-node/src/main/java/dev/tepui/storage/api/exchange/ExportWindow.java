@@ -49,7 +49,8 @@ record ExportWindow(long fromMillis, long toMillis) {
     /** Refuses moments that are lost, or before the first copy of the table. */
     void check(RestorableTimes times) {
         long first = fromMillis == 0 ? toMillis : fromMillis;
-        if (!times.areKnown() || first < times.firstMillis()) {
+        // Not the recovery window: a gap may have emptied it, and an export can wait for a later recovery point.
+        if (times.lastMillis() < times.firstMillis() || first < times.firstMillis()) {
             throw invalid("Point in Time Recovery is not available for specified export time");
         }
         ArchiveGap gap = times.gapBetween(first, toMillis);
