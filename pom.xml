@@ -62,6 +62,7 @@
     <dax.client.version>2.0.10</dax.client.version>
     <dynamodb.model.version>1.0.14</dynamodb.model.version>
     <errorprone.version>2.53.0</errorprone.version>
+    <event.ruler.version>2.1.0</event.ruler.version>
     <fabric8.version>7.6.1</fabric8.version>
     <guava.version>33.5.0-jre</guava.version>
     <cron.utils.version>9.2.1</cron.utils.version>
@@ -78,7 +79,11 @@
     <json.schema.validator.version>3.0.9</json.schema.validator.version>
     <junit.version>5.14.3</junit.version>
     <junit.platform.version>1.14.3</junit.platform.version>
+    <kafka.version>4.4.0</kafka.version>
     <kcl.version>3.1.1</kcl.version>
+    <lambda.core.version>1.4.0</lambda.core.version>
+    <lambda.events.version>3.16.1</lambda.events.version>
+    <lambda.runtime.client.version>2.10.1</lambda.runtime.client.version>
     <logback.version>1.5.32</logback.version>
     <luaj.version>3.0.1</luaj.version>
     <nimbus.version>10.10</nimbus.version>

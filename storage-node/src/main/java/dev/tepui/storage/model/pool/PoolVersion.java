@@ -14,7 +14,7 @@ public interface PoolVersion {
     int FIRST = 1;
 
     /** The highest version that this binary supports. */
-    int NEWEST = 11;
+    int NEWEST = 12;
 
     /** The first with fresh reads, handshakes between members, and DynamoDB's rules for item sizes and updates. */
     int FRESH_READS = 2;
@@ -50,6 +50,9 @@ public interface PoolVersion {
 
     /** The first version with filtered exports, bulk puts and Contributor Insights. */
     int BULK_OPERATIONS = 11;
+
+    /** The first version with Lambda and Kafka sinks, sink credentials and live migration. */
+    int INTEGRATIONS = 12;
 
     /** Returns the pool version as known to this node, which never decreases. Thread-safe. Non-blocking. */
     int get();
