@@ -10,8 +10,8 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
 /**
- * A destination to which item changes are sent as CloudEvents. Editing a sink loses no changes: it continues from its
- * current position.
+ * A destination to which item changes are sent: an HTTP endpoint, a Lambda handler or a Kafka topic. Editing a sink
+ * loses no changes: it continues from its current position.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -22,10 +22,9 @@ public record StreamSink(
         @Size(max = 63)
         String name,
 
-        @Required
         @JsonPropertyDescription("The HTTP or HTTPS URL to which the pool posts the events. A 2xx response"
                 + " acknowledges them. Delivery is at least once, and a redelivered event has the same `id`."
-                + " Credentials are not supported.")
+                + " Set exactly one of `url`, `function` and `kafka`.")
         @Size(max = 2048)
         String url,
 
@@ -63,15 +62,116 @@ public record StreamSink(
                 + " `NEW_AND_OLD_IMAGES`. Defaults to `NEW_AND_OLD_IMAGES`.")
         StreamViewType streamViewType,
 
-        @JsonPropertyDescription("The timeout of each request, from 1 to 300 seconds. Defaults to 10.")
+        @JsonPropertyDescription("The timeout of each request, from 1 to 300 seconds, or to 900 with `function` or the"
+                + " format `Lambda`. Defaults to 10.")
         @Min(1)
-        @Max(300)
+        @Max(900)
         Integer timeoutSeconds,
 
         @JsonPropertyDescription("If true, a sink of a global table receives only the changes that were written in"
                 + " this region. With the same sink in every region, the receiver then gets each write from"
                 + " one region only. Defaults to false.")
-        Boolean localWritesOnly) {
+        Boolean localWritesOnly,
+
+        @JsonPropertyDescription("The format of the requests to `url`: `CloudEvents`, or `Lambda` for the `Records` event"
+                + " of a Lambda function. Defaults to `CloudEvents`.")
+        String format,
+
+        @JsonPropertyDescription("Delivers to Lambda handlers that pull events through the Lambda Runtime API. The"
+                + " operator creates the Secret `<resource name>-<sink name>-runtime`, from which the"
+                + " handler's container takes the variable `AWS_LAMBDA_RUNTIME_API`.")
+        SinkFunction function,
+
+        @JsonPropertyDescription("Delivers to a Kafka topic.")
+        SinkKafka kafka,
+
+        @JsonPropertyDescription("A Secret with the credentials for the destination. It must be in the same namespace and"
+                + " have the label `tepui.dev/credentials: \"true\"`. The keys for `url` are `token`, `ca.crt`"
+                + " and `header.<Name>`. The keys for `kafka` are `security.protocol`, `sasl.mechanism`,"
+                + " `username`, `password`, `ca.crt`, `tls.crt` and `tls.key`. Not allowed with `function`.")
+        @Size(min = 1, max = 253)
+        String credentialsSecretName,
+
+        @JsonPropertyDescription("A Secret with the credentials for `deadLetterUrl`, which never receives those of"
+                + " `credentialsSecretName`. It has the same label and keys as a Secret for `url`.")
+        @Size(min = 1, max = 253)
+        String deadLetterCredentialsSecretName,
+
+        @JsonPropertyDescription("Delivers only the changes that match a filter. Defaults to no filter.")
+        FilterCriteria filterCriteria,
+
+        @JsonPropertyDescription("With `ReportBatchItemFailures`, the handler can return `batchItemFailures`, and delivery"
+                + " resumes at the first failed record. Requires `function` or the format `Lambda`.")
+        @Size(max = 1)
+        List<String> functionResponseTypes,
+
+        @JsonPropertyDescription("The maximum time to wait for a full batch, from 0 to 300 seconds. Defaults to 0.")
+        @Min(0)
+        @Max(300)
+        Integer maximumBatchingWindowInSeconds,
+
+        @JsonPropertyDescription("The number of concurrent batches per replication group, from 1 to 10. The changes of an"
+                + " item stay in order. Defaults to 1.")
+        @Min(1)
+        @Max(10)
+        Integer parallelizationFactor,
+
+        @JsonPropertyDescription("If true, a batch for which the handler fails is split in two before the retry. Defaults"
+                + " to false.")
+        Boolean bisectBatchOnFunctionError,
+
+        @JsonPropertyDescription("The first change that the sink delivers: `LATEST` for the next one, or `TRIM_HORIZON`"
+                + " for the oldest one in the table's stream. It is read only when the sink is created."
+                + " Defaults to `LATEST`.")
+        StartingPosition startingPosition,
+
+        @JsonPropertyDescription("If true, the sink delivers all existing items and then the changes, without a gap. It is"
+                + " read only when the sink is created. Defaults to false.")
+        Boolean initialSnapshot) {
+    /** The format that sends CloudEvents. */
+    public static final String CLOUD_EVENTS = "CloudEvents";
+    /** The format that sends the event of a Lambda function. */
+    public static final String LAMBDA = "Lambda";
+    /** The response type with which a handler reports the failed records of a batch. */
+    public static final String REPORT_BATCH_ITEM_FAILURES = "ReportBatchItemFailures";
+
+    /** A sink that posts CloudEvents, without credentials or filters. */
+    public StreamSink(
+            String name,
+            String url,
+            Integer batchSize,
+            String deadLetterUrl,
+            List<StreamEventName> eventNames,
+            Integer maximumRecordAgeInSeconds,
+            Integer maximumRetryAttempts,
+            StreamViewType streamViewType,
+            Integer timeoutSeconds,
+            Boolean localWritesOnly) {
+        this(
+                name,
+                url,
+                batchSize,
+                deadLetterUrl,
+                eventNames,
+                maximumRecordAgeInSeconds,
+                maximumRetryAttempts,
+                streamViewType,
+                timeoutSeconds,
+                localWritesOnly,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
+    }
+
     /** A sink that receives the changes of every region. */
     public StreamSink(
             String name,

@@ -20,4 +20,12 @@ public record StreamSinkStatus(
         Long oldestSeconds,
 
         @JsonPropertyDescription("The reason why deliveries fail. Absent if no failure is known.")
-        String lastFailure) {}
+        String lastFailure,
+
+        @JsonPropertyDescription("The progress of the initial snapshot. Absent for a sink without one.")
+        SinkSnapshotStatus snapshot) {
+    /** The state of a sink without an initial snapshot. */
+    public StreamSinkStatus(String name, String status, Long oldestSeconds, String lastFailure) {
+        this(name, status, oldestSeconds, lastFailure, null);
+    }
+}

@@ -62,6 +62,11 @@ public final class TableSpec {
     @Size(max = 5)
     private List<LocalSecondaryIndex> localSecondaryIndexes;
 
+    @JsonPropertyDescription("Migrates a live table from DynamoDB or another compatible endpoint into this table,"
+            + " which must be new or empty. The table rejects writes until the cutover. Removing the"
+            + " field after the cutover ends the migration. It cannot be removed earlier.")
+    private Migration migration;
+
     @JsonPropertyDescription("The maximum throughput of the table. Requests above it are throttled. Applies only if"
             + " `billingMode` is `PAY_PER_REQUEST`. A new table defaults to no limit.")
     private OnDemandThroughput onDemandThroughput;
@@ -95,9 +100,10 @@ public final class TableSpec {
             + " StoragePool.")
     private SseSpecification sseSpecification;
 
-    @JsonPropertyDescription("Up to 10 HTTP endpoints to which the pool pushes item changes as CloudEvents (change"
-            + " data capture). A new sink starts with the next change, and needs no stream. If the field is"
-            + " omitted, the table keeps its current sinks. An empty list removes them.")
+    @JsonPropertyDescription("Up to 10 destinations to which the pool delivers item changes (change data capture):"
+            + " HTTP endpoints, Lambda handlers or Kafka topics. By default, a new sink starts with the"
+            + " next change, and needs no stream. If the field is omitted, the table keeps its current"
+            + " sinks. An empty list removes them.")
     @Size(max = 10)
     private List<StreamSink> streamSinks;
 
@@ -219,6 +225,14 @@ public final class TableSpec {
 
     public void setLocalSecondaryIndexes(List<LocalSecondaryIndex> localSecondaryIndexes) {
         this.localSecondaryIndexes = localSecondaryIndexes;
+    }
+
+    public Migration getMigration() {
+        return migration;
+    }
+
+    public void setMigration(Migration migration) {
+        this.migration = migration;
     }
 
     public OnDemandThroughput getOnDemandThroughput() {

@@ -45,6 +45,9 @@ public final class TableStatus {
     @JsonPropertyDescription("The label of the table's latest stream, which is a timestamp.")
     private String latestStreamLabel;
 
+    @JsonPropertyDescription("The state of the live migration. Absent if the table has none.")
+    private MigrationStatus migration;
+
     @JsonPropertyDescription(
             "The `metadata.generation` that this status describes. It is -1 until the first reconciliation.")
     private Long observedGeneration;
@@ -196,6 +199,14 @@ public final class TableStatus {
 
     public void setLatestStreamLabel(String latestStreamLabel) {
         this.latestStreamLabel = latestStreamLabel;
+    }
+
+    public MigrationStatus getMigration() {
+        return migration;
+    }
+
+    public void setMigration(MigrationStatus migration) {
+        this.migration = migration;
     }
 
     public Long getObservedGeneration() {

@@ -1,0 +1,7 @@
+package dev.tepui.crd.v1alpha1;
+
+/** The first change that a new stream sink delivers. */
+public enum StartingPosition {
+    LATEST,
+    TRIM_HORIZON
+}
