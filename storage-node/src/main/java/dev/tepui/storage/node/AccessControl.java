@@ -92,7 +92,7 @@ final class AccessControl {
             DenialObserver counted) {
         this.scheduler = scheduler;
         this.poolMillis = poolMillis;
-        this.file = open(settings);
+        this.file = Configuration.load(() -> new AccessFile(settings));
         this.grantCache = roles.grantCache(scheduler);
         StsEndpoint logins = new StsEndpoint(
                 file, roles.tokenReviews(), this::epochMillis, roles.pool().placements()::poolVersion);
@@ -116,14 +116,6 @@ final class AccessControl {
         file.watch(scheduler);
         PeriodicTask.of("signature-clock", POLL_MILLIS, scheduler, this::refreshClockOffset)
                 .startNow();
-    }
-
-    private static AccessFile open(Path settings) {
-        try {
-            return new AccessFile(settings);
-        } catch (IllegalArgumentException unusable) {
-            throw new Configuration.InvalidException(List.of(unusable.getMessage()));
-        }
     }
 
     /** Returns the gate that every API request passes. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * A node's configuration, read only from the {@code TEPUI_…} environment variables listed below.
@@ -30,6 +31,8 @@ import java.util.Map;
  * @param ports TEPUI_PORT_API, TEPUI_PORT_RAFT, TEPUI_PORT_ADMIN
  * @param adminTokenFile TEPUI_ADMIN_TOKEN_FILE: null if the admin API needs no token
  * @param accessFile TEPUI_ACCESS_FILE: the client credentials, see {@link AccessFile}; null disables access control
+ * @param credentialsFile TEPUI_CREDENTIALS_FILE: the credentials for external systems, default {@code credentials.json}
+ *     next to the access file; null if there are none
  * @param encryption the pool's keys
  * @param tls the certificates, and the ports that need them
  * @param accelerator the port for DAX clients
@@ -65,6 +68,7 @@ public record Configuration(
         Ports ports,
         Path adminTokenFile,
         Path accessFile,
+        Path credentialsFile,
         EncryptionSettings encryption,
         TlsSettings tls,
         AcceleratorSettings accelerator,
@@ -111,6 +115,15 @@ public record Configuration(
         return from(new Reader(all, 0));
     }
 
+    /** Loads a file that the configuration names; throws {@link InvalidException} if the loader rejects it. */
+    static <T> T load(Supplier<T> loader) {
+        try {
+            return loader.get();
+        } catch (IllegalArgumentException unusable) {
+            throw new InvalidException(List.of(unusable.getMessage()));
+        }
+    }
+
     /** Whether this is the configuration of the standalone server; see {@link #standalone}. */
     boolean isStandalone() {
         return ports.raft() == 0;
@@ -155,6 +168,7 @@ public record Configuration(
                 ports,
                 read.path("TEPUI_ADMIN_TOKEN_FILE"),
                 read.path("TEPUI_ACCESS_FILE"),
+                credentialsFile(read),
                 EncryptionSettings.from(read),
                 TlsSettings.from(read),
                 AcceleratorSettings.from(read),
@@ -185,6 +199,13 @@ public record Configuration(
      */
     String listenAddress() {
         return isStandalone() || isLoopback(address) ? address : "0.0.0.0";
+    }
+
+    /** The default lets the operator deliver the file in a Secret that the pods of every release already mount. */
+    private static Path credentialsFile(Reader read) {
+        Path file = read.path("TEPUI_CREDENTIALS_FILE");
+        Path access = read.path("TEPUI_ACCESS_FILE");
+        return file == null && access != null ? access.resolveSibling("credentials.json") : file;
     }
 
     private static boolean isLoopback(String address) {

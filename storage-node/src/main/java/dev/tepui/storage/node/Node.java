@@ -14,6 +14,7 @@ import dev.tepui.storage.background.sink.HttpPoster;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
+import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.admin.NodeStatus;
@@ -27,6 +28,7 @@ import dev.tepui.storage.node.metrics.ProcessMetrics;
 import dev.tepui.storage.node.metrics.RequestMetrics;
 import dev.tepui.storage.node.metrics.TableMetrics;
 import dev.tepui.storage.node.metrics.TaskMetrics;
+import dev.tepui.storage.node.mounted.CredentialsFile;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
@@ -87,6 +89,7 @@ public final class Node implements AutoCloseable {
     private final NodeScheduler scheduler = new NodeScheduler();
     private final CollectorRegistry metrics = new CollectorRegistry();
     private final CompletableFuture<Void> serving = new CompletableFuture<>();
+    private final ExternalCredentials credentials;
     private final NodeTls tls;
     private final Vertx vertx;
     private final FileEncryption encryption;
@@ -131,7 +134,8 @@ public final class Node implements AutoCloseable {
         CompletableFuture<ApiModel> model = CompletableFuture.supplyAsync(Api::loadModel);
         try {
             closing.add(scheduler);
-            AdminToken token = adminToken();
+            AdminToken token = Configuration.load(() -> new AdminToken(configuration.adminTokenFile(), scheduler));
+            credentials = Configuration.load(() -> CredentialsFile.watch(configuration.credentialsFile(), scheduler));
             tls = configuration.tls().open(configuration.self().host());
             NodeDirectory directory = closing.add(
                     NodeDirectory.open(configuration.dataDirectory(), configuration.pool(), configuration.node()));
@@ -244,14 +248,6 @@ public final class Node implements AutoCloseable {
         File directory = configuration.dataDirectory().toFile();
         return new ResourcePressure.Volume(
                 directory::getTotalSpace, directory::getUsableSpace, configuration.diskReserveBytes());
-    }
-
-    private AdminToken adminToken() {
-        try {
-            return new AdminToken(configuration.adminTokenFile(), scheduler);
-        } catch (IllegalArgumentException unusable) {
-            throw new Configuration.InvalidException(List.of(unusable.getMessage()));
-        }
     }
 
     private TlsState tlsState() {
