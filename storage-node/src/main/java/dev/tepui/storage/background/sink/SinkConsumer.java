@@ -75,7 +75,7 @@ final class SinkConsumer implements ChangeConsumer {
                     old.size() == wanted.size() ? batch.upTo() : old.getLast().position();
             return abort(batch, old, TOO_OLD).thenApply(given -> end);
         }
-        return post(sink.endpoint().url(), wanted, change -> events.of(batch.group(), change))
+        return post(sink.endpoint().target().describe(), wanted, change -> events.of(batch.group(), change))
                 .thenCompose(outcome -> switch (outcome) {
                     case PostOutcome.Accepted taken -> CompletableFuture.completedFuture(batch.upTo());
                     case PostOutcome.Failed failed -> failed(batch, wanted, failed);
@@ -102,7 +102,7 @@ final class SinkConsumer implements ChangeConsumer {
         return post(
                         endpoint.deadLetterUrl(),
                         changes,
-                        change -> events.deadLetter(batch.group(), change, reason, endpoint.url()))
+                        change -> events.deadLetter(batch.group(), change, reason, endpoint.target().describe()))
                 .thenAccept(outcome -> {
                     if (outcome instanceof PostOutcome.Failed failed) {
                         int failures = batch.failures() + 1;

@@ -33,7 +33,7 @@ final class SinkCodec {
     static void put(BinaryWriter out, StreamSink sink) {
         Endpoint endpoint = sink.endpoint();
         out.putString(sink.name())
-                .putString(endpoint.url())
+                .putString(endpoint.target().describe())
                 .putVarint(endpoint.timeoutSeconds())
                 .putOptionalString(endpoint.deadLetterUrl())
                 .putVarint(sink.batchSize());

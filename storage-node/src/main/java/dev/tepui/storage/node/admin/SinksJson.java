@@ -184,7 +184,7 @@ final class SinksJson {
         Endpoint endpoint = sink.endpoint();
         out.beginObject()
                 .member("name", sink.name())
-                .member("url", endpoint.url())
+                .member("url", endpoint.target().describe())
                 .member("timeoutSeconds", endpoint.timeoutSeconds())
                 .member("deadLetterUrl", endpoint.deadLetterUrl())
                 .member("batchSize", sink.batchSize());
