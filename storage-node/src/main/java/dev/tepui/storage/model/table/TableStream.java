@@ -30,7 +30,12 @@ public record TableStream(String label, ViewType viewType, Status status, long c
 
     /** Creates a newly requested stream. */
     static TableStream begin(ViewType viewType, long nowMillis) {
-        return new TableStream(LABEL.format(Instant.ofEpochMilli(nowMillis)), viewType, Status.ENABLING, nowMillis, 0);
+        return new TableStream(labelAt(nowMillis), viewType, Status.ENABLING, nowMillis, 0);
+    }
+
+    /** Returns the label of a stream that was created at a time, in epoch milliseconds. */
+    public static String labelAt(long millis) {
+        return LABEL.format(Instant.ofEpochMilli(millis));
     }
 
     /** The stream's ARN, which begins with that of its table. */

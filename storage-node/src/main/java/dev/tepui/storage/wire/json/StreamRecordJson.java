@@ -34,11 +34,23 @@ public final class StreamRecordJson {
 
     /** Writes the record of a change in a group, as a value. */
     public void write(JsonOutput out, int group, Change change) {
+        writeCommonMembers(out.beginObject(), group, change);
+        if (change.cause() == Change.Cause.EXPIRY) {
+            out.name("userIdentity")
+                    .beginObject()
+                    .member("PrincipalId", "dynamodb.amazonaws.com")
+                    .member("Type", "Service")
+                    .endObject();
+        }
+        out.endObject();
+    }
+
+    /** Writes the members that GetRecords and Lambda events have in common, into an open object. */
+    public void writeCommonMembers(JsonOutput out, int group, Change change) {
         Map<String, AttributeValue> key = key(change);
         Bytes newImage = viewType.hasNewImage() ? change.newItem() : null;
         Bytes oldImage = viewType.hasOldImage() ? change.oldItem() : null;
-        out.beginObject()
-                .member("awsRegion", region)
+        out.member("awsRegion", region)
                 .name("dynamodb")
                 .beginObject()
                 // Whole seconds, as in DynamoDB.
@@ -58,14 +70,6 @@ public final class StreamRecordJson {
                 .member("eventName", change.kind().name())
                 .member("eventSource", "aws:dynamodb")
                 .member("eventVersion", "1.1");
-        if (change.cause() == Change.Cause.EXPIRY) {
-            out.name("userIdentity")
-                    .beginObject()
-                    .member("PrincipalId", "dynamodb.amazonaws.com")
-                    .member("Type", "Service")
-                    .endObject();
-        }
-        out.endObject();
     }
 
     private static long sizeBytes(Map<String, AttributeValue> key) {
