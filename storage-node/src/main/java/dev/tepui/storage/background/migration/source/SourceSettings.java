@@ -1,0 +1,11 @@
+package dev.tepui.storage.background.migration.source;
+
+/**
+ * The address of a source table.
+ *
+ * @param endpoint null for AWS
+ * @param streamsEndpoint null for {@code endpoint}
+ * @param credentialsSecretName null for the pod's AWS identity, which is used only if both endpoints are null
+ */
+public record SourceSettings(
+        String tableName, String region, String endpoint, String streamsEndpoint, String credentialsSecretName) {}
