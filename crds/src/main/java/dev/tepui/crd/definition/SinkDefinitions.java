@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.crd.v1alpha1.SinkFunction;
+import dev.tepui.crd.v1alpha1.SinkKafka;
+import dev.tepui.crd.v1alpha1.StartingPosition;
 import dev.tepui.crd.v1alpha1.StreamEventName;
 import dev.tepui.crd.v1alpha1.StreamSink;
 import dev.tepui.crd.v1alpha1.StreamViewType;
@@ -31,6 +34,11 @@ public final class SinkDefinitions {
                 .map(sinks -> array(sinks.stream().map(SinkDefinitions::complete)));
     }
 
+    /** The name of the Secret with the token that authorizes a function to pull the changes of a sink. */
+    public static String runtimeSecretName(String resourceName, String sinkName) {
+        return resourceName + "-" + sinkName + "-runtime";
+    }
+
     private static ArrayNode array(Stream<StreamSink> sinks) {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         sinks.sorted(Comparator.comparing(StreamSink::name))
@@ -52,8 +60,35 @@ public final class SinkDefinitions {
                 or(sink.maximumRetryAttempts(), UNLIMITED),
                 or(sink.streamViewType(), StreamViewType.NEW_AND_OLD_IMAGES),
                 or(sink.timeoutSeconds(), TIMEOUT_SECONDS),
-                // The pool reports this setting only when it is true.
-                Boolean.TRUE.equals(sink.localWritesOnly()) ? true : null);
+                // The pool reports the remaining settings only when they differ from their defaults.
+                unless(false, sink.localWritesOnly()),
+                unless(StreamSink.CLOUD_EVENTS, sink.format()),
+                sink.function() == null
+                        ? null
+                        : new SinkFunction(or(sink.function().name(), sink.name())),
+                sink.kafka() == null ? null : complete(sink.kafka()),
+                sink.credentialsSecretName(),
+                sink.deadLetterCredentialsSecretName(),
+                sink.filterCriteria(),
+                unless(List.of(), sink.functionResponseTypes()),
+                unless(0, sink.maximumBatchingWindowInSeconds()),
+                unless(1, sink.parallelizationFactor()),
+                unless(false, sink.bisectBatchOnFunctionError()),
+                unless(StartingPosition.LATEST, sink.startingPosition()),
+                unless(false, sink.initialSnapshot()));
+    }
+
+    private static SinkKafka complete(SinkKafka kafka) {
+        return new SinkKafka(
+                kafka.bootstrapServers(),
+                kafka.topic(),
+                or(kafka.format(), SinkKafka.DYNAMODB),
+                or(kafka.compression(), "none"),
+                kafka.deadLetterTopic());
+    }
+
+    private static <T> T unless(T defaultValue, T valueOrNull) {
+        return defaultValue.equals(valueOrNull) ? null : valueOrNull;
     }
 
     private static <T> T or(T valueOrNull, T otherwise) {

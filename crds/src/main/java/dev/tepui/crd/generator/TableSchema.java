@@ -59,6 +59,7 @@ final class TableSchema {
         capacity(root);
         streams(root);
         SinkSchema.refine(root);
+        MigrationSchema.refine(root);
         addRules(
                 at(root, "spec.tags[]"),
                 rule(

@@ -12,8 +12,8 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SinkKafka(
         @Required
-        @JsonPropertyDescription("The addresses of up to 10 brokers, each as `host:port`.")
-        @Size(min = 1, max = 10)
+        @JsonPropertyDescription("The addresses of up to 16 brokers, each as `host:port`.")
+        @Size(min = 1, max = 16)
         List<String> bootstrapServers,
 
         @Required

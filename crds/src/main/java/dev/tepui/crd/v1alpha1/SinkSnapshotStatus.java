@@ -8,8 +8,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SinkSnapshotStatus(
-        @JsonPropertyDescription("True once all existing items have been delivered.")
-        Boolean complete,
+        @JsonPropertyDescription("True once all existing items have been sent.")
+        Boolean completed,
 
-        @JsonPropertyDescription("The number of existing items that have been delivered. Refreshed periodically.")
-        Long itemsSent) {}
+        @JsonPropertyDescription("The estimated percentage of the table that has been read, from 0 to 100.")
+        Integer percent) {}

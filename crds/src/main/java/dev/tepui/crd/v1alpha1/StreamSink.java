@@ -28,10 +28,11 @@ public record StreamSink(
         @Size(max = 2048)
         String url,
 
-        @JsonPropertyDescription("The maximum number of events per request, from 1 to 1000. With 1, each event is"
-                + " sent on its own instead of in a batch. Defaults to 100.")
+        @JsonPropertyDescription("The maximum number of events per request, from 1 to 1000, or to 10000 with `function` or"
+                + " the format `Lambda`. With 1, each CloudEvent is sent on its own instead of in a batch."
+                + " Defaults to 100.")
         @Min(1)
-        @Max(1000)
+        @Max(10_000)
         Integer batchSize,
 
         @JsonPropertyDescription("The HTTP or HTTPS URL that receives events that the receiver rejects, or that"
@@ -44,16 +45,16 @@ public record StreamSink(
         @Size(min = 1, max = 3)
         List<StreamEventName> eventNames,
 
-        @JsonPropertyDescription("The maximum age of an undelivered change: 60 to 604800 seconds, or -1 for no"
-                + " limit. An older change goes to `deadLetterUrl`, or is dropped if that is not set."
+        @JsonPropertyDescription("The maximum age of an undelivered change: 60 to 604800 seconds, or -1 for no limit. An"
+                + " older change goes to the dead-letter destination, or is dropped if there is none."
                 + " Defaults to -1.")
         @Min(-1)
         @Max(604_800)
         Integer maximumRecordAgeInSeconds,
 
-        @JsonPropertyDescription("The maximum number of retries of a failed request before its events go to"
-                + " `deadLetterUrl`: 0 to 10000, or -1 for no limit. A limit requires `deadLetterUrl`."
-                + " Defaults to -1.")
+        @JsonPropertyDescription("The maximum number of retries of a failed request before its events go to the"
+                + " dead-letter destination: 0 to 10000, or -1 for no limit. A limit requires"
+                + " `deadLetterUrl` or `kafka.deadLetterTopic`. Defaults to -1.")
         @Min(-1)
         @Max(10_000)
         Integer maximumRetryAttempts,
@@ -86,9 +87,10 @@ public record StreamSink(
         SinkKafka kafka,
 
         @JsonPropertyDescription("A Secret with the credentials for the destination. It must be in the same namespace and"
-                + " have the label `tepui.dev/credentials: \"true\"`. The keys for `url` are `token`, `ca.crt`"
-                + " and `header.<Name>`. The keys for `kafka` are `security.protocol`, `sasl.mechanism`,"
-                + " `username`, `password`, `ca.crt`, `tls.crt` and `tls.key`. Not allowed with `function`.")
+                + " have the label `tepui.dev/external-credentials: \"true\"`. The keys for `url` are `token`,"
+                + " `ca.crt` and `header.<Name>`. The keys for `kafka` are `security.protocol`,"
+                + " `sasl.mechanism`, `username`, `password`, `ca.crt`, `tls.crt` and `tls.key`. Not allowed"
+                + " with `function`.")
         @Size(min = 1, max = 253)
         String credentialsSecretName,
 
@@ -116,13 +118,13 @@ public record StreamSink(
         @Max(10)
         Integer parallelizationFactor,
 
-        @JsonPropertyDescription("If true, a batch for which the handler fails is split in two before the retry. Defaults"
-                + " to false.")
+        @JsonPropertyDescription("If true, a batch for which the handler fails is split in two before the retry. Requires"
+                + " `function` or the format `Lambda`. Defaults to false.")
         Boolean bisectBatchOnFunctionError,
 
         @JsonPropertyDescription("The first change that the sink delivers: `LATEST` for the next one, or `TRIM_HORIZON`"
-                + " for the oldest one in the table's stream. It is read only when the sink is created."
-                + " Defaults to `LATEST`.")
+                + " for the oldest one in the table's stream, if it has one. It is read only when the sink"
+                + " is created. Defaults to `LATEST`.")
         StartingPosition startingPosition,
 
         @JsonPropertyDescription("If true, the sink delivers all existing items and then the changes, without a gap. It is"

@@ -36,6 +36,9 @@ public record Member(String zone, int cell, String host) {
     /** The first pool version with Contributor Insights. */
     private static final int INSIGHTS = 11;
 
+    /** The first pool version with Lambda and Kafka sinks, external credentials and live migration. */
+    private static final int INTEGRATIONS = 12;
+
     /** The host names of the running members, in zone-major order. */
     public static List<String> hosts(StoragePool pool) {
         return of(pool, cells(pool)).stream().map(Member::host).toList();
@@ -105,6 +108,11 @@ public record Member(String zone, int cell, String host) {
     /** Whether all members support Contributor Insights. */
     public static boolean supportInsights(StoragePool pool) {
         return haveVersion(pool, INSIGHTS);
+    }
+
+    /** Whether all members support Lambda and Kafka sinks, external credentials and live migration. */
+    public static boolean supportIntegrations(StoragePool pool) {
+        return haveVersion(pool, INTEGRATIONS);
     }
 
     private static boolean haveVersion(StoragePool pool, int since) {
