@@ -1,0 +1,214 @@
+package dev.tepui.storage.model.migration;
+
+import dev.tepui.storage.model.migration.MigrationGate.Writer;
+import dev.tepui.storage.model.migration.MigrationProgress.Phase;
+import dev.tepui.storage.model.migration.MigrationProgress.Problem;
+import dev.tepui.storage.model.migration.MigrationSpec.Primary;
+
+/**
+ * The state of a table's live migration in the catalogue. It changes rarely; see {@link MigrationCheckpoint} for the
+ * progress. Immutable. Pure.
+ *
+ * @param epoch the fencing token of the current runner; never decreases
+ * @param versionsNumber the table number under which groups store the items' {@link MigrationVersion}s
+ * @param since the version of the table's consumers before the migration began
+ * @param cutover the last cutover
+ * @param withdrawn whether the user has removed the migration too early, which pauses it
+ * @param recovering whether the groups' gates are yet to be inspected after a forced recovery
+ * @param settled whether all groups have the current {@link #gate}
+ */
+public record Migration(
+        MigrationSpec spec,
+        Stage stage,
+        long epoch,
+        int versionsNumber,
+        long since,
+        Cutover cutover,
+        boolean withdrawn,
+        boolean recovering,
+        boolean settled) {
+
+    private static final Problem WITHDRAWN = new Problem(
+            "MigrationRemoved",
+            "spec.migration was removed while the source was the primary. The table may be incomplete and stays"
+                    + " read-only. Restore spec.migration to resume, or delete the table.");
+
+    private static final Problem HALTED = new Problem(
+            "RecoveryNeedsDecision",
+            "The table was restored or recovered, and may lack items of the source or have newer ones. It stays"
+                    + " read-only. Remove spec.migration to open it as it is, or change spec.migration.primary from"
+                    + " Target to Source to make it equal to the source again.");
+
+    /** The life cycle. Clients can write only in {@link #OPEN} and {@link #ENDING}. */
+    public enum Stage {
+        /** The table existed before. The migration begins if it is still empty when all groups have closed it. */
+        CHECKING,
+        /** The runner copies, follows and verifies the source. */
+        INBOUND,
+        /** The cutover has been decided. */
+        OPEN,
+        /** The table is closed again, and its last changes are written to the source. Then it is {@link #INBOUND}. */
+        ROLLING_BACK,
+        /** After a restore or recovery it is unknown which table is right. The user must decide. */
+        HALTED,
+        /** The versions of the items are being deleted. */
+        ENDING
+    }
+
+    /**
+     * A cutover.
+     *
+     * @param version the version of the table's consumers that opened the table; identifies the cutover
+     * @param atMillis epoch milliseconds
+     */
+    public record Cutover(long version, long atMillis) {
+
+        /** Of a table that has never been cut over. */
+        public static final Cutover NONE = new Cutover(0, 0);
+    }
+
+    /** A migration that begins. */
+    public static Migration of(MigrationSpec spec, Stage stage, int versionsNumber, long since) {
+        return new Migration(spec, stage, 0, versionsNumber, since, Cutover.NONE, false, false, false);
+    }
+
+    /** Whether a runner should work on it. */
+    public boolean isRunnable() {
+        boolean hasWork = stage == Stage.INBOUND || stage == Stage.OPEN || stage == Stage.ROLLING_BACK;
+        return hasWork && !withdrawn && !recovering;
+    }
+
+    /** Whether client writes are rejected and expiry is paused. Groups follow when it is {@link #settled}. */
+    public boolean isWriteProtected() {
+        return stage != Stage.OPEN && stage != Stage.ENDING;
+    }
+
+    /** Whether a sink that was created at a version of the table's consumers waits for the first cutover. */
+    public boolean defersSink(long sinkSince) {
+        return isWriteProtected() && cutover.equals(Cutover.NONE) && sinkSince > since;
+    }
+
+    /** The name of the capture for reverse replication, or null while groups keep no changes for it. */
+    public String reverseCapture() {
+        boolean isCaptured = spec.reverseReplication() && (stage == Stage.OPEN || stage == Stage.ROLLING_BACK);
+        return isCaptured ? "migration " + cutover.version() : null;
+    }
+
+    /** The gate that groups must have; null once the migration is ending. */
+    public MigrationGate gate() {
+        Writer writer = switch (stage) {
+            case INBOUND -> Writer.MIGRATION;
+            case OPEN -> Writer.APPLICATION;
+            case CHECKING, ROLLING_BACK, HALTED -> Writer.NONE;
+            case ENDING -> null;
+        };
+        return writer == null ? null : new MigrationGate(writer, epoch, versionsNumber, cutover.version());
+    }
+
+    /** The phase for the status. The table is {@code CutOver} only when every group accepts writes. */
+    public Phase phase(MigrationProgress progress) {
+        return switch (stage) {
+            case CHECKING, HALTED -> Phase.STARTING;
+            case INBOUND ->
+                progress.phase() == Phase.CUT_OVER || progress.phase() == Phase.ROLLING_BACK
+                        ? Phase.FOLLOWING
+                        : progress.phase();
+            case OPEN, ENDING -> settled ? Phase.CUT_OVER : Phase.DRAINING;
+            case ROLLING_BACK -> Phase.ROLLING_BACK;
+        };
+    }
+
+    /** The problem for the status, or null. */
+    public Problem problem(MigrationProgress progress) {
+        if (stage == Stage.HALTED) {
+            return HALTED;
+        }
+        return withdrawn ? WITHDRAWN : stage == Stage.ENDING ? null : progress.problem();
+    }
+
+    /** Returns why the declaration cannot change to {@code wanted}, or null if it can. */
+    public String rejection(MigrationSpec wanted) {
+        if (!wanted.source().tableName().equals(spec.source().tableName())
+                || !wanted.source().region().equals(spec.source().region())) {
+            return "The table name and the region of a migration's source cannot be changed. Delete the table to"
+                    + " migrate another source.";
+        }
+        if (stage == Stage.OPEN && wanted.reverseReplication() && !spec.reverseReplication()) {
+            return "reverseReplication cannot be enabled after the cutover, because the source has missed changes.";
+        }
+        boolean rollsBack = (stage == Stage.OPEN || stage == Stage.ROLLING_BACK) && wanted.primary() == Primary.SOURCE;
+        return rollsBack && !wanted.reverseReplication()
+                ? "A rollback needs reverseReplication from the cutover until it has finished. Keep primary: Target."
+                : null;
+    }
+
+    /** Returns the migration after a declaration that {@link #rejection} has accepted. */
+    public Migration declared(MigrationSpec wanted) {
+        boolean toSource = wanted.primary() == Primary.SOURCE;
+        Stage next = switch (stage) {
+            case OPEN, ROLLING_BACK -> toSource ? Stage.ROLLING_BACK : Stage.OPEN;
+            case HALTED -> toSource && spec.primary() == Primary.TARGET ? Stage.INBOUND : stage;
+            case CHECKING, INBOUND, ENDING -> stage;
+        };
+        return new Migration(wanted, stage, epoch, versionsNumber, since, cutover, false, recovering, settled).in(next);
+    }
+
+    /** Returns the migration after the user has removed it. Only a complete table is opened without a decision. */
+    public Migration removed() {
+        boolean ends = stage != Stage.INBOUND && stage != Stage.ROLLING_BACK && !recovering;
+        return ends
+                ? in(Stage.ENDING)
+                : new Migration(spec, stage, epoch, versionsNumber, since, cutover, true, recovering, settled);
+    }
+
+    /** Returns the migration with a new runner. Only one that writes items must wait for the groups. */
+    public Migration claimed() {
+        boolean isKnown = settled && stage != Stage.INBOUND;
+        return new Migration(spec, stage, epoch + 1, versionsNumber, since, cutover, withdrawn, recovering, isKnown);
+    }
+
+    /** Returns the migration after a cutover. */
+    public Migration cutOver(Cutover now) {
+        return new Migration(spec, Stage.OPEN, epoch, versionsNumber, since, now, withdrawn, recovering, false);
+    }
+
+    /** Returns the migration in another stage. Entering {@link Stage#INBOUND} fences all earlier runners. */
+    public Migration in(Stage next) {
+        long nextEpoch = next == Stage.INBOUND ? epoch + 1 : epoch;
+        return next == stage
+                ? this
+                : new Migration(spec, next, nextEpoch, versionsNumber, since, cutover, withdrawn, recovering, false);
+    }
+
+    /** Returns the migration after a forced recovery, with an epoch above all that may have been lost. */
+    public Migration recovered(long firstEpoch) {
+        return new Migration(
+                spec, stage, firstEpoch, versionsNumber, since, cutover, withdrawn, stage != Stage.ENDING, settled);
+    }
+
+    /**
+     * Whether a group's gate after a forced recovery allows the migration to continue: no cutover is lost, and no group
+     * has lost items that the cutover relied on.
+     */
+    public boolean agreesWith(MigrationGate gateOrNull) {
+        return gateOrNull != null
+                && switch (stage) {
+                    case INBOUND -> gateOrNull.cutover() <= cutover.version();
+                    case OPEN -> gateOrNull.cutover() == cutover.version() && gateOrNull.writer() == Writer.APPLICATION;
+                    case ROLLING_BACK ->
+                        gateOrNull.cutover() == cutover.version() && gateOrNull.writer() != Writer.MIGRATION;
+                    case CHECKING, HALTED, ENDING -> false;
+                };
+    }
+
+    /** Returns the migration after the inspection that follows a forced recovery. */
+    public Migration inspected(boolean agrees) {
+        Stage next = agrees ? stage : Stage.HALTED;
+        return new Migration(spec, next, epoch, versionsNumber, since, cutover, false, false, false);
+    }
+
+    /** Returns the migration with or without the confirmation of all groups. */
+    public Migration settled(boolean isKnown) {
+        return new Migration(spec, stage, epoch, versionsNumber, since, cutover, withdrawn, recovering, isKnown);
+    }
+}
