@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.sink.destination;
 
+import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
@@ -25,16 +26,19 @@ public interface Destination {
      * Makes one attempt to deliver changes. Calls may be concurrent, but a group's concurrent calls have no partition
      * key in common.
      *
+     * @param from names the changes' group. Once it is no longer held, queued changes must not be sent, because they
+     *     could overtake those of the next leader
      * @param changes at least one change, in order; those with the cause BACKFILL belong to the initial snapshot
-     * @return a stage that completes within about the sink's timeout, and never exceptionally
+     * @return a stage that never completes exceptionally. The destination enforces the sink's timeout
      */
-    CompletionStage<SendOutcome> send(int group, List<Change> changes);
+    CompletionStage<SendOutcome> send(Leadership from, List<Change> changes);
 
     /**
      * Makes one attempt to write changes to the destination's own dead-letter target. It is called only if the sink has
      * a dead-letter target that is not a URL. Every outcome other than {@code Accepted} is retried.
      */
-    default CompletionStage<SendOutcome> deadLetter(int group, List<Change> changes, SendOutcome.Failed reason) {
+    default CompletionStage<SendOutcome> deadLetter(
+            Leadership from, List<Change> changes, SendOutcome.Failed reason) {
         throw new UnsupportedOperationException("this destination has no dead-letter target of its own");
     }
 
