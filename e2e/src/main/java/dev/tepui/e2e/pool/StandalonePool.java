@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ import java.util.function.Function;
 public final class StandalonePool implements AutoCloseable {
     private static final int API_PORT = 8000;
     private static final int ADMIN_PORT = 8020;
+    private static final int LAMBDA_PORT = 8040;
     private static final Duration START_WITHIN = Duration.ofSeconds(60);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(20);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -123,6 +125,8 @@ public final class StandalonePool implements AutoCloseable {
         arguments.addAll(List.of("-cp", project.storageNodeClassPath(), "dev.tepui.storage.Main"));
         Map<String, String> environment = new HashMap<>(project.storageNodeEnvironment());
         environment.putAll(environment(member));
+        environment.put("TEPUI_PORT_LAMBDA", Integer.toString(LAMBDA_PORT));
+        environment.put("TEPUI_CREDENTIALS_FILE", credentialsFile().toString());
         environment.putAll(settings.apply(members.stream().map(Member::address).toList()));
         return ChildProcess.startJava(arguments, environment, directory, log(member));
     }
@@ -142,6 +146,12 @@ public final class StandalonePool implements AutoCloseable {
         ChildProcess started = start(members.get(index), project, jvmOptions);
         processes.set(index, started);
         return started;
+    }
+
+    /** Kills a member and waits until it has exited. {@link #restart} starts it again. */
+    public void kill(int index) {
+        processes.get(index).kill();
+        processes.get(index).onExit().join();
     }
 
     /** Waits until a restarted member is ready. */
@@ -173,19 +183,38 @@ public final class StandalonePool implements AutoCloseable {
 
     /** A member's JSON response to {@code GET /v1/status}. */
     public String status(int index) {
+        return admin(index, "GET", "/v1/status", "").body();
+    }
+
+    /** Sends a request to a member's admin API. */
+    public HttpResponse<String> admin(int index, String method, String path, String body) {
+        HttpRequest request = HttpRequest.newBuilder(admin(index, path))
+                .timeout(Duration.ofSeconds(15))
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
         try {
-            return HTTP.send(
-                            HttpRequest.newBuilder(admin(index, "/v1/status"))
-                                    .timeout(Duration.ofSeconds(5))
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofString())
-                    .body();
+            return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
+    }
+
+    /** Replaces the Secrets that sinks and migrations refer to by name. Members load them within a second. */
+    public void setCredentials(Map<String, Map<String, String>> secrets) {
+        try {
+            Path next = directory.resolve("external-credentials.next");
+            JSON.writeValue(next.toFile(), Map.of("secrets", secrets));
+            Files.move(next, credentialsFile(), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path credentialsFile() {
+        return directory.resolve("external-credentials.json").toAbsolutePath();
     }
 
     /** Requests a restore in place from a backup, as the operator does, and waits until the pool has accepted it. */
@@ -263,6 +292,11 @@ public final class StandalonePool implements AutoCloseable {
         return members.stream()
                 .map(member -> new InetSocketAddress(member.address(), API_PORT))
                 .toList();
+    }
+
+    /** The address at which a member serves the Lambda Runtime API. */
+    public InetSocketAddress lambdaAddress(int index) {
+        return new InetSocketAddress(members.get(index).address(), LAMBDA_PORT);
     }
 
     /** The members' processes. */
