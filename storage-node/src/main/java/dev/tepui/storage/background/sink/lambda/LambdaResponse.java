@@ -10,6 +10,7 @@ import dev.tepui.storage.background.sink.destination.SendOutcome.FunctionError;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.wire.json.SequenceNumber;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class LambdaResponse {
 
     static final FunctionError ERROR = new FunctionError("the function returned an error; see its log");
 
+    private static final String TIMEOUT_TEXT = "Task timed out after ";
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
@@ -45,7 +47,7 @@ public final class LambdaResponse {
 
     /**
      * Interprets a 2xx response to an HTTP push. An object with {@code errorType} or {@code errorMessage} is a failure,
-     * because that is how the Runtime Interface Emulator reports an exception.
+     * because that is how the Runtime Interface Emulator reports an exception. It reports a timeout as plain text.
      *
      * @param functionErrorOrNull the header {@code X-Amz-Function-Error}
      * @param sent the changes in the event, in order
@@ -53,6 +55,9 @@ public final class LambdaResponse {
      */
     public static SendOutcome outcome(
             byte[] body, String functionErrorOrNull, List<Change> sent, boolean reportsItemFailures) {
+        if (new String(body, 0, Math.min(body.length, TIMEOUT_TEXT.length()), StandardCharsets.UTF_8).equals(TIMEOUT_TEXT)) {
+            return new FunctionError("the function timed out");
+        }
         return functionErrorOrNull != null ? ERROR : new LambdaResponse(sent, reportsItemFailures, true).read(body);
     }
 
