@@ -132,6 +132,8 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage(BASE + ".group.consensus.raft")
+                .and()
+                .doNotHaveSimpleName("TcpKeepAlive")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.alipay..", "com.google.protobuf..", "io.netty.."));

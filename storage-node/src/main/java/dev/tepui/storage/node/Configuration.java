@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * @param recoveryEpoch TEPUI_RECOVERY_EPOCH: a member whose data is from an earlier epoch starts fenced, default 0
  * @param recoveryPoolId TEPUI_RECOVERY_POOL_ID: the ID of the pool to which that epoch applies; null for any pool
  * @param dataDirectory TEPUI_DATA_DIR, default {@code /var/lib/tepui}
- * @param ports TEPUI_PORT_API, TEPUI_PORT_RAFT, TEPUI_PORT_ADMIN
+ * @param ports TEPUI_PORT_API, TEPUI_PORT_RAFT, TEPUI_PORT_ADMIN, TEPUI_PORT_LAMBDA
  * @param adminTokenFile TEPUI_ADMIN_TOKEN_FILE: null if the admin API needs no token
  * @param accessFile TEPUI_ACCESS_FILE: the client credentials, see {@link AccessFile}; null disables access control
  * @param credentialsFile TEPUI_CREDENTIALS_FILE: the credentials for external systems, default {@code credentials.json}
@@ -85,8 +85,8 @@ public record Configuration(
         long archiveMillis,
         long archiveBacklogBytes) {
 
-    /** TCP ports. */
-    public record Ports(int api, int raft, int admin) {}
+    /** TCP ports. {@code lambda} is 0 if the Lambda Runtime API is not served. */
+    public record Ports(int api, int raft, int admin, int lambda) {}
 
     /** Thrown if the environment is not a valid configuration. The message lists every problem. */
     public static final class InvalidException extends RuntimeException {
@@ -138,7 +138,8 @@ public record Configuration(
         Ports ports = new Ports(
                 read.port("TEPUI_PORT_API", 8000),
                 read.port("TEPUI_PORT_RAFT", 8010),
-                read.port("TEPUI_PORT_ADMIN", 8020));
+                read.port("TEPUI_PORT_ADMIN", 8020),
+                (int) read.number("TEPUI_PORT_LAMBDA", 0, 0, 65_535));
         MemberList members = read.members("TEPUI_MEMBERS", zone + "/" + host, ports.raft());
         Member self = members == null ? null : members.byHost(host).orElse(null);
         if (members != null && self == null) {

@@ -97,6 +97,7 @@ public final class Node implements AutoCloseable {
     private final RaftConsensus consensus;
     private final PoolMember pool;
     private final RegionEndpoints regions;
+    private final LambdaPort lambda;
     private final ObjectStores objectStores;
     private final ObjectStoreProbe storeCheck;
     private final BackgroundWork work;
@@ -160,6 +161,7 @@ public final class Node implements AutoCloseable {
                     () -> readiness().ready())));
             regions = closing.add(
                     new RegionEndpoints(configuration, new RegionEndpoints.Parts(vertx, scheduler, pool, metrics)));
+            lambda = closing.add(new LambdaPort(configuration, pool, scheduler, credentials));
             load = new LoadMeter(loadSources(), scheduler);
             ObjectStores plain = configuration.objectStore().open();
             objectStores = closing.add(encryption.protect(plain, pool.membership()::poolId));
@@ -363,6 +365,7 @@ public final class Node implements AutoCloseable {
                         configuration.regions().port(),
                         regions.start(work, clients.forwarded())))
                 .thenCompose(ignored -> extension.prepare())
+                .thenCompose(ignored -> lambda.start(vertx))
                 .thenCompose(ignored -> clients.start(selfCheck))
                 .whenComplete((port, failure) -> {
                     if (failure == null) {
@@ -432,6 +435,7 @@ public final class Node implements AutoCloseable {
         pool.leadership().close();
         if (clients.isListening()) {
             await(receivesNoClients);
+            await(lambda.drain());
             await(clients.stop(API_DRAIN));
         }
         if (!configuration.isStandalone()) {

@@ -31,7 +31,7 @@ class ConfigurationTest {
         assertThat(configuration.members().members()).hasSize(1);
         assertThat(configuration.self().address()).isEqualTo("127.0.0.1:8010");
         assertThat(configuration.groups()).isEqualTo(3);
-        assertThat(configuration.ports()).isEqualTo(new Configuration.Ports(8000, 8010, 8020));
+        assertThat(configuration.ports()).isEqualTo(new Configuration.Ports(8000, 8010, 8020, 0));
         assertThat(configuration.autoBootstrap()).isTrue();
         assertThat(configuration.adminTokenFile()).isNull();
         assertThat(configuration.provisioningUrl()).isNull();

@@ -46,7 +46,15 @@ public enum MessageKind {
     /** Asks a member how far it is with its shutdown. From pool version 10. */
     SHUTDOWN_POLL(64),
     /** Asks a member for the traffic of the hottest keys of a table or index. From pool version 11. */
-    KEY_TRAFFIC(75);
+    KEY_TRAFFIC(75),
+    /** Reports the functions whose instances are connected to the sender. From pool version 12. */
+    FUNCTION_PRESENCE(80),
+    /** Reports that the sender has a batch for a function. From pool version 12. */
+    FUNCTION_WAKE(81),
+    /** Requests a batch for an idle instance of a function. From pool version 12. */
+    FUNCTION_CLAIM(82),
+    /** Reports the result of an invocation to the member that waits for it. From pool version 12. */
+    FUNCTION_RESULT(83);
 
     private static final CodeTable<MessageKind> CODES = CodeTable.of(MessageKind.class, kind -> kind.code);
 
