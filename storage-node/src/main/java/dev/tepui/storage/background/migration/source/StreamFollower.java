@@ -13,10 +13,11 @@ public interface StreamFollower extends AutoCloseable {
      *
      * @param changes at most a few MB; apply them in this order, and before those of the next batch
      * @param caughtUpMillis every open shard has been read to its tip since this time, so this and earlier batches
-     *     have all changes that the source acknowledged before it. By the follower's clock; 0 if unknown. It does not
-     *     advance while a shard is written without pause
-     * @param progressMillis like {@code caughtUpMillis}, but also advanced by the times of records, which come from
-     *     the source's clock. Use it for the lag only
+     *     have all changes that the source acknowledged before it. By the follower's clock. It does not
+     *     advance while a shard is written without pause, and returns to 0 while the shards change or old changes are
+     *     replayed, so only the latest batch counts
+     * @param progressMillis like {@code caughtUpMillis}, but it never decreases, and is also advanced by the times of
+     *     records, which come from the source's clock. Use it for the lag only
      * @param problem a failure that has persisted for some seconds and is being retried; null if there is none
      */
     record Batch(List<SourceChange> changes, long caughtUpMillis, long progressMillis, SourceException problem) {}
@@ -31,7 +32,7 @@ public interface StreamFollower extends AutoCloseable {
 
     /**
      * Returns the position after all batches so far. Store it only after they have been applied. Its size is
-     * proportional to the number of shards of the last day, at about 20 bytes each.
+     * proportional to the number of shards of the last day, at about 30 bytes each.
      */
     Bytes checkpoint();
 
