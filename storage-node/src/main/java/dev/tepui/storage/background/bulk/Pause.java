@@ -4,11 +4,11 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.concurrent.CountDownLatch;
 
 /** Blocks the thread of a job for a time on the scheduler's clock. */
-final class Pause {
+public final class Pause {
     private Pause() {}
 
     /** A scheduler drops its tasks during a shutdown, which also interrupts the jobs. */
-    static void await(Scheduler scheduler, long millis) throws InterruptedException {
+    public static void await(Scheduler scheduler, long millis) throws InterruptedException {
         CountDownLatch elapsed = new CountDownLatch(1);
         scheduler.schedule(elapsed::countDown, millis);
         elapsed.await();
