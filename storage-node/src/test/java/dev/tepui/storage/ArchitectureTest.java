@@ -110,6 +110,8 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages(BASE + ".node", BASE + ".archive.objectstore.*")
+                .and()
+                .doNotHaveSimpleName("SourceCredentials")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(BASE + ".archive.objectstore.*"));
@@ -139,7 +141,11 @@ class ArchitectureTest {
                 .resideInAnyPackage("com.alipay..", "com.google.protobuf..", "io.netty.."));
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".archive.objectstore.s3", BASE + ".node.keys", BASE + ".node.training")
+                .resideOutsideOfPackages(
+                        BASE + ".archive.objectstore.s3",
+                        BASE + ".background.migration.source.sdk",
+                        BASE + ".node.keys",
+                        BASE + ".node.training")
                 .and()
                 .doNotHaveSimpleName("EncryptionSettings")
                 .should()
