@@ -42,7 +42,7 @@ final class MigrationSchema {
 
     private static void source(JSONSchemaProps source) {
         at(source, "region").setPattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$");
-        at(source, "credentialsSecretName").setPattern(SinkSchema.SECRET_NAME);
+        SinkSchema.secretName(at(source, "credentialsSecretName"));
         addRules(at(source, "tableName"), rule(TableSchema.NAME_RULE, TableSchema.NAME_TEXT));
         String same = Stream.of("tableName", "region", "endpoint", "streamsEndpoint")
                 .map(field -> "(has(self.F) ? self.F : '') == (has(oldSelf.F) ? oldSelf.F : '')".replace("F", field))
@@ -51,6 +51,11 @@ final class MigrationSchema {
                 source,
                 SinkSchema.url("endpoint"),
                 SinkSchema.url("streamsEndpoint"),
+                rule(
+                                "has(self.credentialsSecretName) || !has(self.endpoint) && !has(self.streamsEndpoint)",
+                                "endpoint and streamsEndpoint require credentialsSecretName, because members use their"
+                                        + " own AWS identity only with AWS's endpoints")
+                        .pointingAt("credentialsSecretName"),
                 rule(
                         same,
                         "source is immutable, except for credentialsSecretName. To migrate from another table, delete"

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 /** Adds validation rules for the stream sinks of a Table. The storage node applies the same checks. */
 final class SinkSchema {
     /** A DNS subdomain, as Kubernetes requires for the name of a Secret. */
-    static final String SECRET_NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";
+    private static final String SECRET_NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";
 
     private static final String TOPIC = "^[a-zA-Z0-9._-]+$";
     private static final String RUNS_LAMBDA = "has(self.function) || has(self.format) && self.format == 'Lambda'";
@@ -49,6 +49,17 @@ final class SinkSchema {
                 .pointingAt(field);
     }
 
+    /** Excludes the generated Secrets, so that a Table cannot send the token of a function to a URL. */
+    static void secretName(JSONSchemaProps name) {
+        name.setPattern(SECRET_NAME);
+        addRules(
+                name,
+                rule(
+                        "!self.endsWith('-runtime')",
+                        "the name of a Secret with credentials must not end with -runtime, which is reserved for the"
+                                + " Secrets of functions"));
+    }
+
     private static void values(JSONSchemaProps sink) {
         at(sink, "eventNames").setXKubernetesListType("set");
         at(sink, "filterCriteria.filters").setXKubernetesListType("atomic");
@@ -56,8 +67,8 @@ final class SinkSchema {
         at(sink, "functionResponseTypes[]").setEnum(enumOf(StreamSink.REPORT_BATCH_ITEM_FAILURES));
         at(sink, "format").setEnum(enumOf(StreamSink.CLOUD_EVENTS, StreamSink.LAMBDA));
         at(sink, "function.name").setPattern("^[a-zA-Z0-9_-]+$");
-        at(sink, "credentialsSecretName").setPattern(SECRET_NAME);
-        at(sink, "deadLetterCredentialsSecretName").setPattern(SECRET_NAME);
+        secretName(at(sink, "credentialsSecretName"));
+        secretName(at(sink, "deadLetterCredentialsSecretName"));
         at(sink, "kafka.format").setEnum(enumOf(SinkKafka.DYNAMODB, SinkKafka.DEBEZIUM));
         at(sink, "kafka.compression").setEnum(enumOf("none", "gzip", "lz4"));
         at(sink, "kafka.topic").setPattern(TOPIC);
