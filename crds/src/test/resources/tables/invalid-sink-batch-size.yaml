@@ -1,4 +1,4 @@
-# expect: spec.streamSinks[0].batchSize in body should be less than or equal to 1000
+# expect: batchSize above 1000 requires function
 apiVersion: tepui.dev/v1alpha1
 kind: Table
 metadata:

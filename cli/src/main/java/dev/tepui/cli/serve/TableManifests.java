@@ -141,6 +141,9 @@ final class TableManifests {
         if (effective.streamSinks().filter(sinks -> !sinks.isEmpty()).isPresent()) {
             notices.accept(source + ": streamSinks: ignored; the server sends no changes to other services.");
         }
+        if (spec.getMigration() != null) {
+            notices.accept(source + ": migration: ignored; the server copies no items, and the table accepts writes.");
+        }
         ObjectNode body = effective.definition().objectNode().put("resource", OWNER);
         body.set("definition", effective.definition());
         body.set("autoscaling", parser.toJson(effective.autoscaling()));

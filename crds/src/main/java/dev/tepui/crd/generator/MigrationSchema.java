@@ -65,22 +65,18 @@ final class MigrationSchema {
     private static void transitions(JSONSchemaProps root) {
         String cutOver = "has(oldSelf.status) && has(oldSelf.status.migration) && has(oldSelf.status.migration.phase)"
                 + " && oldSelf.status.migration.phase == 'CutOver'";
+        String awaitsDecision = "has(oldSelf.status.migration.problem) && has(oldSelf.status.migration.problem.reason)"
+                + " && oldSelf.status.migration.problem.reason == 'RecoveryNeedsDecision'";
         String notAfterCutover = NOT_EDITED + " || !(" + cutOver + " && " + isTarget(OLD) + ")";
         addRules(
                 root,
                 rule(
                                 "has(" + NEW + ") || !has(" + OLD + ") || " + NOT_STARTED + " || " + cutOver + " && "
-                                        + isTarget(OLD),
+                                        + isTarget(OLD) + " || " + awaitsDecision,
                                 "migration cannot be removed before the cutover, because the table may be incomplete."
                                         + " Set primary to Target and wait for the phase CutOver. To abort the"
                                         + " migration, delete the Table")
                         .pointingAt("spec.migration"),
-                rule(
-                                "!has(" + NEW + ") || has(" + OLD + ") || has(oldSelf.status)"
-                                        + " && has(oldSelf.status.migration) || !(" + isTarget(NEW) + ")",
-                                "a migration must start with the primary Source. Set Target when the condition"
-                                        + " MigrationSynced is True")
-                        .pointingAt("spec.migration.primary"),
                 rule(
                                 notAfterCutover + " || " + isTarget(NEW) + " || " + replicatesBack(OLD) + " && "
                                         + replicatesBack(NEW),

@@ -20,16 +20,16 @@ public record Migration(
 
         @JsonPropertyDescription("Any token. Changing it requests another verification, which compares every item with the"
                 + " source and repairs differences. One verification runs automatically after the copy.")
-        @Size(min = 1, max = 64)
+        @Size(min = 1, max = 256)
         String verification,
 
         @JsonPropertyDescription("If true, the pool writes this table's changes to the source after the cutover, so that"
                 + " you can roll back. It cannot be enabled after the cutover. Defaults to false.")
         Boolean reverseReplication,
 
-        @JsonPropertyDescription("The table that applications write to: `Source` or `Target`. A migration must start with"
-                + " `Source`. To cut over, stop the writes to the source and then set `Target`. Setting"
-                + " `Source` again rolls back, which requires `reverseReplication`. Defaults to `Source`.")
+        @JsonPropertyDescription("The table that applications write to: `Source` or `Target`. To cut over, stop the writes"
+                + " to the source and then set `Target`. Setting `Source` again rolls back, which requires"
+                + " `reverseReplication`. Defaults to `Source`.")
         String primary) {
     /** Applications write to the source, and the table rejects their writes. */
     public static final String SOURCE = "Source";

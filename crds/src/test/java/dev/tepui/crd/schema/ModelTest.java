@@ -28,6 +28,8 @@ class ModelTest {
     void shouldKeepEveryFieldOfATable() {
         shouldSurviveARoundTrip("tables/valid-every-field.yaml", Table.class);
         shouldSurviveARoundTrip("tables/valid-vector-indexes.yaml", Table.class);
+        shouldSurviveARoundTrip("tables/valid-sinks-of-every-kind.yaml", Table.class);
+        shouldSurviveARoundTrip("tables/valid-migration.yaml", Table.class);
     }
 
     @Test

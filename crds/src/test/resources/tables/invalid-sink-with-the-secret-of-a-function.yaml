@@ -1,0 +1,14 @@
+# expect: must not end with -runtime
+apiVersion: tepui.dev/v1alpha1
+kind: Table
+metadata:
+  name: orders
+spec:
+  tableName: orders
+  billingMode: PAY_PER_REQUEST
+  attributeDefinitions:
+  - {attributeName: pk, attributeType: S}
+  keySchema:
+  - {attributeName: pk, keyType: HASH}
+  streamSinks:
+  - {name: a, url: "http://billing", credentialsSecretName: orders-mail-runtime}
