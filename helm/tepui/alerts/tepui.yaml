@@ -339,6 +339,49 @@ groups:
             The receiver did not accept changes, so they were sent to the dead-letter target. Repair the receiver, and
             then resend them.
           runbook_url: "docs/monitoring.md#tepuideadletters"
+      - alert: TepuiMigrationStalled
+        expr: max by (namespace, tepui_dev_pool, table) (tepui_migration_problem) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The migration of table {{ $labels.table }} in pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} is
+            stalled
+          description: >-
+            The table no longer follows its source, or the source no longer follows the table. Fix the cause in
+            status.migration.problem of the Table.
+          runbook_url: "docs/monitoring.md#tepuimigrationstalled"
+      - alert: TepuiMigrationLags
+        # The lag is unknown or large during the initial copy.
+        expr: |
+          max by (namespace, tepui_dev_pool, table) (tepui_migration_reverse_lag_seconds) > 300
+            or max by (namespace, tepui_dev_pool, table) (tepui_migration_lag_seconds) > 300
+              and on (namespace, tepui_dev_pool, table) tepui_migration_phase{phase=~"Following|Verifying|Draining"} == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The migration of table {{ $labels.table }} in pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} is
+            more than five minutes behind
+          description: >-
+            A cutover or a rollback would have to wait for the backlog. Check status.migration of the Table, the load of
+            the pool and the capacity of the source.
+          runbook_url: "docs/monitoring.md#tepuimigrationlags"
+      - alert: TepuiMigrationSourceWritten
+        expr: |
+          max by (namespace, tepui_dev_pool, table) (tepui_migration_source_still_written) == 1
+            and on (namespace, tepui_dev_pool, table) tepui_migration_phase{phase="CutOver"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The source of table {{ $labels.table }} in pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} was
+            written after the cutover
+          description: >-
+            Those writes do not reach the table. Find the client that still uses the source, and point it to the table.
+          runbook_url: "docs/monitoring.md#tepuimigrationsourcewritten"
       - alert: TepuiRecoveryLags
         expr: max by (namespace, tepui_dev_pool, table) (tepui_recovery_age_seconds) > 600
         for: 5m

@@ -491,6 +491,89 @@ tests:
               description: Reads in that region return stale data, and the backlog uses disk space in this pool. Check the link and status.replicas of the Tables.
               runbook_url: docs/monitoring.md#tepuiregionbehind
 
+  - name: a stalled migration, whose problem and leader change
+    interval: 1m
+    input_series:
+      - series: tepui_migration_problem{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders", reason="Throttled"}
+        values: 1x5 stale
+      - series: tepui_migration_problem{namespace="shop", tepui_dev_pool="default", pod="default-b-0", table="orders", reason="AccessDenied"}
+        values: _x6 1x14
+      - series: tepui_migration_problem{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="carts", reason="Throttled"}
+        values: 1x5 stale
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: TepuiMigrationStalled
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: TepuiMigrationStalled
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, table: orders}
+            exp_annotations:
+              summary: The migration of table orders in pool shop/default is stalled
+              description: The table no longer follows its source, or the source no longer follows the table. Fix the cause in status.migration.problem of the Table.
+              runbook_url: docs/monitoring.md#tepuimigrationstalled
+
+  - name: a migration that lags in either direction, but not during its copy
+    interval: 1m
+    input_series:
+      - series: tepui_migration_phase{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders", phase="Following"}
+        values: 1x20
+      - series: tepui_migration_lag_seconds{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders"}
+        values: 400x20
+      - series: tepui_migration_phase{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="carts", phase="Copying"}
+        values: 1x20
+      - series: tepui_migration_lag_seconds{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="carts"}
+        values: Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf
+      - series: tepui_migration_phase{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="users", phase="CutOver"}
+        values: 1x20
+      - series: tepui_migration_reverse_lag_seconds{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="users"}
+        values: 400x20
+      - series: tepui_migration_phase{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="items", phase="Following"}
+        values: 1x20
+      - series: tepui_migration_lag_seconds{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="items"}
+        values: 2x20
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: TepuiMigrationLags
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: TepuiMigrationLags
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, table: orders}
+            exp_annotations:
+              summary: The migration of table orders in pool shop/default is more than five minutes behind
+              description: A cutover or a rollback would have to wait for the backlog. Check status.migration of the Table, the load of the pool and the capacity of the source.
+              runbook_url: docs/monitoring.md#tepuimigrationlags
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, table: users}
+            exp_annotations:
+              summary: The migration of table users in pool shop/default is more than five minutes behind
+              description: A cutover or a rollback would have to wait for the backlog. Check status.migration of the Table, the load of the pool and the capacity of the source.
+              runbook_url: docs/monitoring.md#tepuimigrationlags
+
+  - name: a source that is written after the cutover
+    interval: 1m
+    input_series:
+      - series: tepui_migration_phase{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders", phase="CutOver"}
+        values: 1x20
+      - series: tepui_migration_source_still_written{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders"}
+        values: 0x5 1x14
+      - series: tepui_migration_phase{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="carts", phase="Draining"}
+        values: 1x20
+      - series: tepui_migration_source_still_written{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="carts"}
+        values: 1x20
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: TepuiMigrationSourceWritten
+        exp_alerts: []
+      - eval_time: 7m
+        alertname: TepuiMigrationSourceWritten
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, table: orders}
+            exp_annotations:
+              summary: The source of table orders in pool shop/default was written after the cutover
+              description: Those writes do not reach the table. Find the client that still uses the source, and point it to the table.
+              runbook_url: docs/monitoring.md#tepuimigrationsourcewritten
+
   - name: anti-entropy between regions
     interval: 1m
     input_series:

@@ -6,7 +6,9 @@ reasons:
     GlobalTable: Ready=True, ACK.ResourceSynced=True
     action: None.
   Creating:
-    Table: Ready=False, Reconciling=True, IndexesActive=False|Unknown, ACK.ResourceSynced=False|Unknown
+    Table: >-
+      Ready=False, Reconciling=True, IndexesActive=False|Unknown, MigrationSynced=Unknown,
+      ACK.ResourceSynced=False|Unknown
     GlobalTable: Ready=False, Reconciling=True, ACK.ResourceSynced=False
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
     action: Wait. If the reason persists, read the message.
@@ -27,31 +29,35 @@ reasons:
     action: Wait. If the deletion waits for the object store or another region, the message explains how to skip that.
     see: tables.md#deletion-and-retention
   PoolNotFound:
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, ACK.ResourceSynced=Unknown
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
     action: Create the StoragePool. For a Table that uses the pool `default`, the operator creates it automatically.
     see: pools.md#pool-creation
   PoolNotReady:
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, ACK.ResourceSynced=Unknown
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
     action: Check the `Ready` condition of the StoragePool.
     see: failures.md#first-steps
   PoolUnreachable:
     StoragePool: Ready=Unknown, Reconciling=True
-    Table: Ready=False|Unknown, Reconciling=True, IndexesActive=Unknown, ACK.ResourceSynced=False|Unknown
+    Table: >-
+      Ready=False|Unknown, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown,
+      ACK.ResourceSynced=False|Unknown
     Backup: Ready=False|Unknown, Reconciling=True, ACK.ResourceSynced=False
     action: Check the pool's pods, and that network policies allow the operator to reach them.
     see: failures.md#first-steps
   NameInUse:
-    Table: Ready=False, Stalled=True, IndexesActive=Unknown, ACK.ResourceSynced=False, ACK.Terminal=True
+    Table: >-
+      Ready=False, Stalled=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=False,
+      ACK.Terminal=True
     GlobalTable: Ready=False, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
     BackupSchedule: BackupsVerified=False
     action: Delete one of the two resources, or use another name.
     see: tables.md#resource-renaming
   Rejected:
     Table: >-
-      Ready=False, Reconciling=True, Stalled=True, IndexesActive=Unknown, RestoredInPlace=False,
-      ACK.ResourceSynced=False|Unknown, ACK.Terminal=True
+      Ready=False, Reconciling=True, Stalled=True, IndexesActive=Unknown, MigrationSynced=Unknown,
+      RestoredInPlace=False, ACK.ResourceSynced=False|Unknown, ACK.Terminal=True
     Backup: Ready=False, Reconciling=True, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
     action: Correct the spec as the message describes.
     see: tables.md
@@ -88,6 +94,7 @@ reasons:
     action: Remove the entry from `spec.attributeDefinitions`. It is ignored.
   Starting:
     StoragePool: Ready=False, Reconciling=True
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Wait. If the reason persists, fix the pods or pending PVCs in the message.
     see: failures.md#first-steps
   Forming:
@@ -146,18 +153,18 @@ reasons:
     see: total-loss.md#missing-encryption-key
   SearchingForPredecessor:
     StoragePool: TablesRecovered=False
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, ACK.ResourceSynced=Unknown
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     action: Wait. If the reason persists, check the conditions `ObjectStoreReachable` and `BackupsReadable`.
     see: total-loss.md#tables-that-are-held-back
   PredecessorActive:
     StoragePool: TablesRecovered=False
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, ACK.ResourceSynced=Unknown
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     action: >-
       Wait. If you are sure that the earlier pool has stopped, add its ID to `spec.objectStore.recovery.lostPools`.
     see: total-loss.md#declaring-a-pool-dead
   HeldForRecovery:
     StoragePool: TablesRecovered=False
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, ACK.ResourceSynced=Unknown
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     action: Set the recovery policy to `Restore` to recover the table, or to `Skip` to start empty.
     see: total-loss.md#tables-that-are-held-back
   PeerIncomplete:
@@ -274,6 +281,59 @@ reasons:
     Table: StreamSinksDelivering=False
     action: Check the throughput of the receiver.
     see: streams.md#sink-monitoring
+  Copying:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Wait; `status.migration` reports the progress.
+  ReadOnly:
+    Table: Ready=True
+    action: Do not send writes to the table yet. Cut over when `MigrationSynced` is True.
+  FollowingSource:
+    Table: MigrationSynced=True
+    action: To cut over, stop the writes to the source and set `spec.migration.primary` to `Target`.
+  Draining:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Wait. If the reason persists, check that no client writes to the source.
+  CutOver:
+    Table: MigrationSynced=True
+    action: Remove `spec.migration` when you no longer need a rollback.
+  RollingBack:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Wait until the Table is ready, and then point your applications to the source.
+  MigrationBehind:
+    Table: MigrationSynced=False
+    action: Check the load of the pool and the capacity of the source. Do not cut over yet.
+    see: monitoring.md#tepuimigrationlags
+  SourceStillWritten:
+    Table: MigrationSynced=False
+    action: Stop that client. Writes to the source after the cutover do not reach the table.
+    see: monitoring.md#tepuimigrationsourcewritten
+  SourceCredentialsMissing:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Wait a few seconds. If the reason persists, create or label the Secret in the message.
+  SourceAccessDenied:
+    Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Correct the Secret or the IAM policy; the migration resumes automatically.
+  SourceThrottled:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Raise the capacity of the source, or stop other readers of its stream.
+  SourceUnreachable:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Check the endpoint, its certificate and the network policies.
+  SourceUnusable:
+    Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Fix the cause in the message; the migration resumes automatically.
+  MigrationFailing:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: If the reason persists, read the message and check the StoragePool.
+    see: monitoring.md#tepuimigrationstalled
+  MigrationRemoved:
+    Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: Restore `spec.migration` to resume, or delete the Table.
+  RecoveryNeedsDecision:
+    Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
+    action: >-
+      To open the table as it is, remove `spec.migration`. To make it equal to the source, set `spec.migration.primary`
+      to `Source`.
   ReplicaRefused:
     Table: ReplicasSynced=False
     GlobalTable: ReplicasSynced=False
@@ -292,7 +352,8 @@ reasons:
     action: Check `status.replicas` and the log of the catalogue's leader.
     see: monitoring.md#tepuiregionunequal
   WaitingForReplicas:
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, ACK.ResourceSynced=False|Unknown
+    Table: >-
+      Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=False|Unknown
     action: Wait. To continue without the items of a region, remove it from `spec.tableReplicas`.
     see: global-tables.md#new-replicas
   Restoring:
@@ -312,12 +373,16 @@ reasons:
     action: To replace the items of an existing table, use `spec.restoreInPlace`.
     see: backups.md#restore-in-place
   RestoreSourceNotFound:
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, RestoredInPlace=False, ACK.ResourceSynced=Unknown
+    Table: >-
+      Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, RestoredInPlace=False,
+      ACK.ResourceSynced=Unknown
     BackupSchedule: BackupsVerified=False
     action: Correct the source in the spec, or create the missing resource.
     see: backups.md#restore
   RestoreSourceNotReady:
-    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, RestoredInPlace=False, ACK.ResourceSynced=Unknown
+    Table: >-
+      Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, RestoredInPlace=False,
+      ACK.ResourceSynced=Unknown
     action: Wait; the operator retries. If the reason persists, fix the cause in the message.
     see: backups.md#restore
   Recoverable:
@@ -366,12 +431,16 @@ reasons:
     action: None.
     see: backups.md#backup-schedules
   Verifying:
+    Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     BackupSchedule: BackupsVerified=Unknown
-    action: Wait for the first backup and its verification.
+    action: Wait for the verification.
     see: backups.md#backup-schedules
   VerificationFailed:
+    Table: MigrationSynced=False
     BackupSchedule: BackupsVerified=False
-    action: Do not rely on that backup. Check the object store, and create another backup.
+    action: >-
+      Do not rely on that backup. Check the object store, and create another backup. For a migration, change
+      `spec.migration.verification` to verify again.
     see: monitoring.md#tepuibackupprooffails
   PausedByAnnotation:
     StoragePool: Paused=True

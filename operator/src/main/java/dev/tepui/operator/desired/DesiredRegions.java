@@ -17,10 +17,13 @@ public final class DesiredRegions {
 
     private DesiredRegions() {}
 
-    /** Returns the Table's spec with the regions that a GlobalTable in its namespace specifies for it. */
+    /**
+     * Returns the Table's spec with the regions that a GlobalTable in its namespace specifies for it. They wait until a
+     * migration has ended, because the pool would reject them, and the cutover with them.
+     */
     public static TableSpec in(Table table, Stream<GlobalTable> all) {
         TableSpec own = table.getSpec();
-        Optional<GlobalTable> wish = own.getTableReplicas() == null ? of(own.getTableName(), all) : Optional.empty();
+        Optional<GlobalTable> wish = own.getTableReplicas() == null && own.getMigration() == null ? of(own.getTableName(), all) : Optional.empty();
         return wish.map(global -> {
                     TableSpec with = JSON.convertValue(own, TableSpec.class);
                     with.setTableReplicas(global.getSpec().getReplicationGroup().stream()

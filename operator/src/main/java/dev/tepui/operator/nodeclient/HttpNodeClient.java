@@ -127,6 +127,7 @@ public final class HttpNodeClient implements NodeClient {
         table.streamSinks().ifPresent(sinks -> body.set("streamSinks", sinks));
         table.autoscaling().ifPresent(bounds -> body.set("autoscaling", JSON.valueToTree(bounds)));
         table.restoreFrom().ifPresent(source -> body.set("restoreFrom", source));
+        table.migration().ifPresent(migration -> body.set("migration", migration));
         return put(pool, tablePath(table.name()), body, response -> read(response, TableState.class));
     }
 

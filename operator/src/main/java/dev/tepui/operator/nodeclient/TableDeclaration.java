@@ -1,5 +1,6 @@
 package dev.tepui.operator.nodeclient;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.Autoscaling;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param streamSinks all sinks of the table; empty to keep the existing ones
  * @param autoscaling all autoscaling bounds that the resource specifies; empty to keep its previous ones
  * @param restoreFrom the source of the items if the pool has to create the table; empty to create an empty table
+ * @param migration the live migration, or JSON's null to remove it; empty to keep the existing one
  */
 public record TableDeclaration(
         String name,
@@ -19,4 +21,16 @@ public record TableDeclaration(
         ObjectNode definition,
         Optional<ArrayNode> streamSinks,
         Optional<Autoscaling> autoscaling,
-        Optional<ObjectNode> restoreFrom) {}
+        Optional<ObjectNode> restoreFrom,
+        Optional<JsonNode> migration) {
+    /** A declaration that keeps the table's migration as it is. */
+    public TableDeclaration(
+            String name,
+            TableOwner owner,
+            ObjectNode definition,
+            Optional<ArrayNode> streamSinks,
+            Optional<Autoscaling> autoscaling,
+            Optional<ObjectNode> restoreFrom) {
+        this(name, owner, definition, streamSinks, autoscaling, restoreFrom, Optional.empty());
+    }
+}

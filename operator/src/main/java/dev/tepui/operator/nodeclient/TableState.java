@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.Autoscaling;
+import dev.tepui.crd.v1alpha1.SinkSnapshotStatus;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param restore the progress of a restore or import; null if none is in progress
  * @param restoreInPlace never null
  * @param policies problems with the resource policies; null if there is nothing to report
+ * @param migration the live migration; null if there is none
  * @param replicas the existing and planned replicas in other regions; never null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -53,6 +55,7 @@ public record TableState(
         Restore restore,
         InPlaceRestoreState restoreInPlace,
         Policies policies,
+        MigrationState migration,
         @JsonProperty("Replicas") List<Replica> replicas) {
 
     /**
@@ -143,9 +146,11 @@ public record TableState(
      * @param status STARTING or ACTIVE
      * @param oldestSeconds the age of the oldest undelivered change
      * @param lastFailure the reason why delivery fails; null if no problem is known
+     * @param snapshot the progress of the initial snapshot; null if the sink has none
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Sink(ObjectNode definition, String status, long oldestSeconds, String lastFailure) {
+    public record Sink(
+            ObjectNode definition, String status, long oldestSeconds, String lastFailure, SinkSnapshotStatus snapshot) {
         public String name() {
             return definition.path("name").asText();
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Autoscaling;
+import dev.tepui.crd.v1alpha1.Migration;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -114,14 +115,36 @@ public sealed interface TablePlan {
                     "The table is created when all members of the pool "
                             + observed.poolNames().name() + " report a version that supports global tables.");
         }
+        if (SupportedSinks.awaitIntegrations(observed)) {
+            // Without its sinks, the table would accept changes that they never receive.
+            return awaitUpgrade(
+                    observed, "streamSinks with " + String.join(", ", SupportedSinks.unsupportedSettings(observed)));
+        }
+        if (awaitsMigrationSupport(observed)) {
+            return awaitUpgrade(observed, "migration");
+        }
         TableDeclaration table = new TableDeclaration(
                 observed.tableName(),
                 TableOwner.of(observed.uid()),
                 definition(observed, effective.definition()),
                 effective.streamSinks().map(sinks -> SupportedSinks.of(observed, sinks, List.of())),
                 Optional.of(effective.autoscaling()),
-                observed.origin().map(origin -> ((RestoreOrigin.Known) origin).source()));
+                observed.origin().map(origin -> ((RestoreOrigin.Known) origin).source()),
+                MigrationChange.declaration(observed.table().getSpec().getMigration(), null));
         return new Declare(access, table, Optional.empty());
+    }
+
+    /** A member of an older release would ignore the migration, and serve an empty table that accepts writes. */
+    private static boolean awaitsMigrationSupport(ObservedTable observed) {
+        return observed.table().getSpec().getMigration() != null
+                && observed.pool().filter(Member::supportIntegrations).isEmpty();
+    }
+
+    private static Wait awaitUpgrade(ObservedTable observed, String feature) {
+        return new Wait(
+                ConditionReason.POOL_NOT_READY,
+                "The table waits until all members of the pool "
+                        + observed.poolNames().name() + " run a release that supports " + feature + ".");
     }
 
     /**
@@ -154,6 +177,10 @@ public sealed interface TablePlan {
                     ConditionReason.CREATING,
                     "The table is being deleted in the pool; the operator then creates it again.");
         }
+        if (state.migration() == null && awaitsMigrationSupport(observed)) {
+            return awaitUpgrade(observed, "migration");
+        }
+        Migration migration = observed.table().getSpec().getMigration();
         ObjectNode reported =
                 OtherRegions.withoutDisabledStream(definition(observed, effective.definition()), state.definition());
         ObjectNode wanted = Policies.withRevocations(reported, state.definition());
@@ -163,6 +190,7 @@ public sealed interface TablePlan {
                 effective.streamSinks().map(sinks -> SupportedSinks.of(observed, sinks, state.streamSinks()));
         boolean asWanted = DefinitionDifference.none(definition, state.definition())
                 && streamSinks.map(sinks -> sameSinks(sinks, state)).orElse(true)
+                && MigrationChange.isNone(migration, state.migration())
                 && isScaledAs(effective.autoscaling(), state);
         return owned && asWanted
                 ? new Keep(state)
@@ -174,7 +202,8 @@ public sealed interface TablePlan {
                                 definition,
                                 streamSinks,
                                 Optional.of(effective.autoscaling()),
-                                Optional.empty()),
+                                Optional.empty(),
+                                MigrationChange.declaration(migration, state.migration())),
                         Optional.of(state));
     }
 

@@ -84,6 +84,12 @@ public final class GlobalTableStatusOf {
                     "The Table " + resource
                             + " already specifies spec.tableReplicas. Remove that field or delete this GlobalTable.");
         }
+        if (table.get().getSpec().getMigration() != null) {
+            return waiting(
+                    ConditionReason.CREATING,
+                    "The regions are added when you have cut over and removed spec.migration from the Table "
+                            + resource + ".");
+        }
         List<Condition> conditions = Optional.ofNullable(table.get().getStatus())
                 .map(TableStatus::getConditions)
                 .orElse(List.of());

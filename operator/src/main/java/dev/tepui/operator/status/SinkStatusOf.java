@@ -1,13 +1,12 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
-import dev.tepui.crd.v1alpha1.StreamSink;
 import dev.tepui.crd.v1alpha1.StreamSinkStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
+import dev.tepui.operator.plan.SupportedSinks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,22 +18,21 @@ final class SinkStatusOf {
     /** One entry for each sink, null when there are none. */
     static List<StreamSinkStatus> entries(TableState state) {
         List<StreamSinkStatus> entries = state.streamSinks().stream()
-                .map(sink -> new StreamSinkStatus(sink.name(), sink.status(), sink.oldestSeconds(), sink.lastFailure()))
+                .map(sink -> new StreamSinkStatus(sink.name(), sink.status(), sink.oldestSeconds(), sink.lastFailure(), sink.snapshot()))
                 .toList();
         return entries.isEmpty() ? null : entries;
     }
 
     /** Reports sinks that wait for an upgrade of the pool; empty if there are none. */
     static Optional<Advice> notYetSupported(ObservedTable observed) {
-        List<StreamSink> sinks = observed.table().getSpec().getStreamSinks();
-        boolean isWanted =
-                sinks != null && sinks.stream().anyMatch(sink -> Boolean.TRUE.equals(sink.localWritesOnly()));
-        return !isWanted || observed.pool().filter(Member::knowLocalSinks).isPresent()
+        List<String> settings = SupportedSinks.unsupportedSettings(observed);
+        return settings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Advice(
                         ConditionReason.FIELD_WITHOUT_EFFECT,
-                        "streamSinks: a sink with localWritesOnly is created or changed when all members of the"
-                                + " pool run a release that supports it."));
+                        "streamSinks: a sink with " + String.join(" or ", settings)
+                                + " is created or changed when all members of the pool run a release that supports"
+                                + " it."));
     }
 
     /** No facts when there are no sinks. */
@@ -54,7 +52,7 @@ final class SinkStatusOf {
                             .collect(Collectors.joining(" "))));
         }
         List<TableState.Sink> behind = sinks.stream()
-                .filter(sink -> DeliveryLag.isBehind(sink.oldestSeconds()))
+                .filter(sink -> DeliveryLag.isBehind(sink.oldestSeconds() - batchingWindowSeconds(sink)))
                 .toList();
         if (!behind.isEmpty()) {
             return List.of(delivering(ConditionReason.SINK_BEHIND, DeliveryLag.sentence("stream sink", names(behind))));
@@ -74,6 +72,10 @@ final class SinkStatusOf {
                         ConditionReason.DELIVERING,
                         "Changes reach all stream sinks."))
                 : List.of();
+    }
+
+    private static long batchingWindowSeconds(TableState.Sink sink) {
+        return sink.definition().path("maximumBatchingWindowInSeconds").asLong();
     }
 
     private static Fact delivering(ConditionReason reason, String message) {

@@ -58,6 +58,9 @@ public final class TableStatusOf {
         if (status.getTableStatus() == null || isMissing) {
             status.setTableStatus(CREATING);
         }
+        if (isMissing) {
+            status.setMigration(null);
+        }
         List<Fact> facts = new ArrayList<>(facts(observed, plan, declared));
         recoveryFact(table, state, now).ifPresent(facts::add);
         replicaFact(table, state, now).ifPresent(facts::add);
@@ -67,6 +70,7 @@ public final class TableStatusOf {
                 facts.add(fact);
             }
         }
+        MigrationStatusOf.addFacts(facts, table, state);
         List<Advice> all = new ArrayList<>(advice);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
         state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);
@@ -356,6 +360,7 @@ public final class TableStatusOf {
         status.setVectorIndexesDescriptions(indexes.vectors());
         status.setTimeToLive(timeToLive(state.timeToLive()));
         status.setStreamSinks(SinkStatusOf.entries(state));
+        status.setMigration(MigrationStatusOf.describe(state.migration()));
         status.setCreationDateTime(
                 Instant.ofEpochSecond((long) state.createdAt()).toString());
         String region = observed.pool().map(pool -> pool.getSpec().getRegion()).orElse("");
@@ -397,6 +402,7 @@ public final class TableStatusOf {
             copy.setLastHandledReconcileAt(status.getLastHandledReconcileAt());
             copy.setLatestStreamARN(status.getLatestStreamARN());
             copy.setLatestStreamLabel(status.getLatestStreamLabel());
+            copy.setMigration(status.getMigration());
             copy.setObservedGeneration(status.getObservedGeneration());
             copy.setPool(status.getPool());
             copy.setProvisionedThroughput(status.getProvisionedThroughput());

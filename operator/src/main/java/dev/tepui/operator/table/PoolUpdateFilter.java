@@ -22,6 +22,7 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
             String ready,
             String problem,
             boolean backups,
+            boolean integrations,
             boolean objectStore) {
         static Reported of(StoragePool pool) {
             StoragePoolStatus status = pool.getStatus() == null ? new StoragePoolStatus() : pool.getStatus();
@@ -34,6 +35,7 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
                     ready.map(Condition::getStatus).orElse(null),
                     serves ? null : ready.map(Condition::getMessage).orElse(null),
                     Member.supportBackups(pool),
+                    Member.supportIntegrations(pool),
                     pool.getSpec() != null && Member.haveObjectStore(pool));
         }
     }

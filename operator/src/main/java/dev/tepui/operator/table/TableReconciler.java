@@ -28,6 +28,7 @@ import dev.tepui.operator.plan.TableDeletion;
 import dev.tepui.operator.plan.TableHold;
 import dev.tepui.operator.plan.TablePlan;
 import dev.tepui.operator.status.Conditions;
+import dev.tepui.operator.status.MigrationStatusOf;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.RestoreStatusOf;
 import dev.tepui.operator.status.TableStatusOf;
@@ -247,6 +248,13 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     }
 
     private Duration next(TableStatus status) {
+        Duration usual = usualInterval(status);
+        return MigrationStatusOf.pollInterval(status, clock.instant())
+                .filter(interval -> interval.compareTo(usual) < 0)
+                .orElse(usual);
+    }
+
+    private Duration usualInterval(TableStatus status) {
         boolean waitsForAnother = Conditions.find(status.getConditions(), ConditionType.STALLED)
                 .filter(condition -> ConditionReason.NAME_IN_USE.value().equals(condition.getReason()))
                 .isPresent();

@@ -23,6 +23,7 @@ import dev.tepui.operator.observe.RestoreOrigin;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.TableDeletion;
 import dev.tepui.operator.plan.TablePlan;
+import dev.tepui.operator.status.MigrationStatusOf;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.TableStatusOf;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -46,8 +47,8 @@ import org.junit.jupiter.api.TestFactory;
  * that owns it ({@code in-owner}), another resource that claims it ({@code in-heir}), a terminating namespace
  * ({@code in-namespace}), and optionally a file with the pool's rejection of the declaration.
  *
- * <p>Outputs: the definition, the declaration if it contains more ({@code declared}), the declared {@code sinks} and
- * {@code autoscaling}, the plan or deletion plan, the status and the events. The cases in {@code createtable} convert
+ * <p>Outputs: the definition, the declaration if it contains more ({@code declared}), the declared {@code sinks},
+ * {@code autoscaling} and {@code migration}, a shorter {@code poll} interval, the plan or deletion plan, the status and the events. The cases in {@code createtable} convert
  * an SDK request to a resource and back.
  */
 class TableGoldenTest {
@@ -106,6 +107,10 @@ class TableGoldenTest {
                 && declare.table().restoreFrom().isPresent()) {
             outputs.put("source", declare.table().restoreFrom().get());
         }
+        if (plan instanceof TablePlan.Declare declare) {
+            declare.table().migration().ifPresent(migration -> outputs.put("migration", migration));
+        }
+        MigrationStatusOf.pollInterval(status, NOW).ifPresent(interval -> outputs.put("poll", interval.toString()));
         if (plan instanceof TablePlan.CreatePool create) {
             outputs.put("pool", create.pool());
         }

@@ -1,6 +1,7 @@
 package dev.tepui.operator.nodeclient;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.operator.nodeclient.TableState.IndexState;
@@ -131,6 +132,7 @@ public final class FakeNodeClient implements NodeClient {
                         .orElse(null),
                 before == null ? null : before.restoreInPlace(),
                 null,
+                migration(before == null ? null : before.migration(), table.migration()),
                 definition.path("Replicas").findValuesAsText("RegionName").stream()
                         .map(region -> new TableState.Replica(region, "CREATING", null, null, null))
                         .toList());
@@ -254,9 +256,29 @@ public final class FakeNodeClient implements NodeClient {
                 : new NodeResponse.NotFound<>();
     }
 
+    /** The phase does not change, because a real pool needs time for that too. */
+    private static MigrationState migration(MigrationState before, Optional<JsonNode> declared) {
+        if (declared.isEmpty()) {
+            return before;
+        }
+        ObjectMapper json = new ObjectMapper();
+        ObjectNode state = before == null ? json.createObjectNode().put("phase", "Starting") : json.valueToTree(before);
+        if (!declared.get().isNull()) {
+            state.put("removed", false).set("definition", declared.get());
+        } else if (before == null || before.writable()) {
+            return null;
+        } else {
+            state.put("removed", true)
+                    .putObject("problem")
+                    .put("reason", "MigrationRemoved")
+                    .put("message", "Restore spec.migration to resume.");
+        }
+        return json.convertValue(state, MigrationState.class);
+    }
+
     private static List<TableState.Sink> starting(ArrayNode sinks) {
         return StreamSupport.stream(sinks.spliterator(), false)
-                .map(sink -> new TableState.Sink((ObjectNode) sink, "STARTING", 0, null))
+                .map(sink -> new TableState.Sink((ObjectNode) sink, "STARTING", 0, null, null))
                 .toList();
     }
 

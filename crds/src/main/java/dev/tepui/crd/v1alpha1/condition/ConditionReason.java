@@ -17,7 +17,7 @@ public enum ConditionReason {
     DELETING("Deleting"),
     /** The StoragePool that the resource refers to does not exist. */
     POOL_NOT_FOUND("PoolNotFound"),
-    /** The pool is starting, is not ready, or does not support backups yet. */
+    /** The pool is starting, is not ready, or must be upgraded for a feature in the spec. */
     POOL_NOT_READY("PoolNotReady"),
     /** No member of the pool responds to the operator. Clients may still be served. */
     POOL_UNREACHABLE("PoolUnreachable"),
@@ -44,7 +44,7 @@ public enum ConditionReason {
     INDEXES_UNLISTED("IndexesUnlisted"),
     /** An attribute definition is used by no key. */
     UNUSED_ATTRIBUTE_DEFINITION("UnusedAttributeDefinition"),
-    /** Objects of the pool are being created or members are starting. */
+    /** Objects of the pool are being created, members are starting, or a migration is starting. */
     STARTING("Starting"),
     /** All members respond, and the operator is bootstrapping the pool. */
     FORMING("Forming"),
@@ -158,6 +158,46 @@ public enum ConditionReason {
     SINK_FAILING("SinkFailing"),
     /** A stream sink lags more than a minute behind its table. */
     SINK_BEHIND("SinkBehind"),
+    /** The pool is copying the items of a migration's source. The table is incomplete and rejects writes. */
+    COPYING("Copying"),
+    /**
+     * The table is a verified copy of its migration's source. It serves reads, and rejects writes until the cutover.
+     */
+    READ_ONLY("ReadOnly"),
+    /** The table is verified, and is less than a minute behind its migration's source. */
+    FOLLOWING_SOURCE("FollowingSource"),
+    /** A cutover waits for the source's last changes. The table still rejects writes. */
+    DRAINING("Draining"),
+    /** The cutover is complete, and the table accepts writes. */
+    CUT_OVER("CutOver"),
+    /** The table rejects writes again, and the pool is writing its last changes to the source. */
+    ROLLING_BACK("RollingBack"),
+    /** The table is more than a minute behind its migration's source, or reverse replication is that far behind. */
+    MIGRATION_BEHIND("MigrationBehind"),
+    /** A client writes to the source of a migration although {@code primary} is {@code Target}. */
+    SOURCE_STILL_WRITTEN("SourceStillWritten"),
+    /** The members have no credentials for the source of a migration. */
+    SOURCE_CREDENTIALS_MISSING("SourceCredentialsMissing"),
+    /** The source of a migration rejects the credentials, or denies an operation. */
+    SOURCE_ACCESS_DENIED("SourceAccessDenied"),
+    /** The source of a migration throttles the pool's requests. The pool retries with backoff. */
+    SOURCE_THROTTLED("SourceThrottled"),
+    /** The source of a migration does not respond. The pool retries with backoff. */
+    SOURCE_UNREACHABLE("SourceUnreachable"),
+    /**
+     * The source of a migration, its stream, its export or one of its items is missing or does not fit the table.
+     * {@code status.migration.problem.reason} has the exact cause.
+     */
+    SOURCE_UNUSABLE("SourceUnusable"),
+    /** A migration cannot proceed for another reason, such as an unavailable replication group. The pool retries. */
+    MIGRATION_FAILING("MigrationFailing"),
+    /** The spec no longer has the migration, although the table was not cut over. The table stays read-only. */
+    MIGRATION_REMOVED("MigrationRemoved"),
+    /**
+     * The table was restored or recovered during a migration, so it is unknown whether it or the source is correct. The
+     * table stays read-only.
+     */
+    RECOVERY_NEEDS_DECISION("RecoveryNeedsDecision"),
     /** Another region rejects the table or one of its settings; the message gives the reason. */
     REPLICA_REFUSED("ReplicaRefused"),
     /**
@@ -209,9 +249,12 @@ public enum ConditionReason {
     SUSPENDED("Suspended"),
     /** The newest backup was restored, with all of its items. */
     VERIFIED("Verified"),
-    /** Verification is enabled, but no backup has been verified yet. */
+    /** No backup of the schedule has been verified yet, or a table is being compared with its migration's source. */
     VERIFYING("Verifying"),
-    /** A backup could not be restored, or the restored table has a different number of items. */
+    /**
+     * A backup could not be restored, the restored table has a different number of items, or the verification of a
+     * migration left differences unrepaired.
+     */
     VERIFICATION_FAILED("VerificationFailed"),
     /** Reconciliation is paused, because the annotation {@code tepui.dev/paused} is true. */
     PAUSED_BY_ANNOTATION("PausedByAnnotation"),

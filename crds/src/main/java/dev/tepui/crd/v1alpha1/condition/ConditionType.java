@@ -45,6 +45,11 @@ public enum ConditionType {
     /** Whether changes reach all stream sinks; absent when there are none. */
     STREAM_SINKS_DELIVERING("StreamSinksDelivering"),
     /**
+     * Whether the table is verified and follows the source of its migration, or has been cut over without a problem;
+     * absent if it has no migration.
+     */
+    MIGRATION_SYNCED("MigrationSynced"),
+    /**
      * Whether the table can be restored to a point in the last few minutes; absent if point-in-time recovery is off.
      */
     RECOVERY_AVAILABLE("PointInTimeRecoveryAvailable"),

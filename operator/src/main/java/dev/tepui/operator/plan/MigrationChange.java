@@ -1,0 +1,43 @@
+package dev.tepui.operator.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.tepui.crd.v1alpha1.Migration;
+import dev.tepui.crd.v1alpha1.MigrationCopy;
+import dev.tepui.operator.nodeclient.MigrationState;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Compares {@code spec.migration} with the migration in the pool. The pool decides whether a change is safe. */
+final class MigrationChange {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final MigrationCopy DEFAULT_COPY = new MigrationCopy(null, null, null);
+
+    private MigrationChange() {}
+
+    /** Whether the pool has the migration of the spec. Null stands for no migration. */
+    static boolean isNone(Migration wanted, MigrationState present) {
+        if (present == null || present.removed()) {
+            return wanted == null;
+        }
+        return wanted != null && normalize(wanted).equals(normalize(present.definition()));
+    }
+
+    /** The member of the declaration: JSON's null to remove a migration, and empty if neither side has one. */
+    static Optional<JsonNode> declaration(Migration wanted, MigrationState present) {
+        if (wanted != null) {
+            return Optional.of(JSON.valueToTree(normalize(wanted)));
+        }
+        return present == null ? Optional.empty() : Optional.of(NullNode.getInstance());
+    }
+
+    private static Migration normalize(Migration migration) {
+        return new Migration(
+                migration.source(),
+                DEFAULT_COPY.equals(migration.copy()) ? null : migration.copy(),
+                migration.verification(),
+                Boolean.TRUE.equals(migration.reverseReplication()),
+                Objects.requireNonNullElse(migration.primary(), Migration.SOURCE));
+    }
+}

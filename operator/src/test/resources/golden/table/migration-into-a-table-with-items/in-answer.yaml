@@ -1,0 +1,1 @@
+invalid: A migration needs an empty table.
