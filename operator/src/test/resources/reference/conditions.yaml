@@ -56,7 +56,7 @@ reasons:
     see: tables.md#resource-renaming
   Rejected:
     Table: >-
-      Ready=False, Reconciling=True, Stalled=True, IndexesActive=Unknown, MigrationSynced=Unknown,
+      Ready=False, Reconciling=True, Stalled=True, IndexesActive=Unknown, MigrationSynced=False|Unknown,
       RestoredInPlace=False, ACK.ResourceSynced=False|Unknown, ACK.Terminal=True
     Backup: Ready=False, Reconciling=True, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
     action: Correct the spec as the message describes.

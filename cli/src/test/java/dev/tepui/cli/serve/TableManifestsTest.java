@@ -79,6 +79,21 @@ class TableManifestsTest {
         assertThat(notices).hasSize(2).allMatch(notice -> notice.contains("ignored"));
     }
 
+    @Test
+    void shouldIgnoreMigrationsAndSinksOfEveryKind() throws IOException {
+        List<DeclaredTable> tables = read(TABLE + """
+                  migration:
+                    source: {tableName: production, region: eu-west-1}
+                    reverseReplication: true
+                  streamSinks:
+                  - {name: mail, function: {}, startingPosition: TRIM_HORIZON}
+                  - {name: topic, kafka: {bootstrapServers: ["kafka:9092"], topic: orders}}
+                """);
+
+        assertThat(tables.getFirst().json()).doesNotContain("migration", "production", "mail", "kafka");
+        assertThat(notices).hasSize(2).allMatch(notice -> notice.contains("ignored"));
+    }
+
     private List<DeclaredTable> read(String yaml) throws IOException {
         Files.writeString(directory.resolve("tables.yaml"), yaml);
         Files.writeString(directory.resolve("README.md"), "Not a manifest");

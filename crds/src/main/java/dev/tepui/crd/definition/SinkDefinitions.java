@@ -34,6 +34,11 @@ public final class SinkDefinitions {
                 .map(sinks -> array(sinks.stream().map(SinkDefinitions::complete)));
     }
 
+    /** The name of the Secret with the token that authorizes a function to pull the changes of a sink. */
+    public static String runtimeSecretName(String resourceName, String sinkName) {
+        return resourceName + "-" + sinkName + "-runtime";
+    }
+
     private static ArrayNode array(Stream<StreamSink> sinks) {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         sinks.sorted(Comparator.comparing(StreamSink::name))

@@ -39,6 +39,7 @@ public final class FakePool implements AutoCloseable {
     private final Set<String> superseded = ConcurrentHashMap.newKeySet();
     private final FakeBackups backups = new FakeBackups();
     private volatile CountDownLatch hanging = new CountDownLatch(0);
+    private volatile int version = 8;
 
     /**
      * Starts the members of pool {@code default}. Throws BindException if their addresses are in use.
@@ -113,6 +114,25 @@ public final class FakePool implements AutoCloseable {
     public JsonNode table(String table) {
         ObjectNode state = tables.get(table);
         return state == null ? MissingNode.getInstance() : state;
+    }
+
+    /** Raises the pool version that the members report, as after an upgrade. */
+    public void upgradeTo(int poolVersion) {
+        version = poolVersion;
+    }
+
+    /** Moves the migration of a table to a phase in which it is verified and has caught up. */
+    public void advanceMigration(String table, String phase) {
+        tables.compute(table, (name, before) -> {
+            ObjectNode state = before.deepCopy();
+            state.withObject("/migration")
+                    .put("phase", phase)
+                    .put("writable", phase.equals("CutOver"))
+                    .put("lagSeconds", 0)
+                    .putObject("lastVerification")
+                    .put("completionTime", 1_764_000_060);
+            return state;
+        });
     }
 
     /** All backups, as the operator sees them. */
@@ -252,7 +272,7 @@ public final class FakePool implements AutoCloseable {
                 .put("poolId", formed.get(zone))
                 .put("ready", isFormed)
                 .put("version", "0.1.0");
-        status.putObject("poolVersion").put("current", 8).putArray("keptBackBy");
+        status.putObject("poolVersion").put("current", version).putArray("keptBackBy");
         ArrayNode groups = status.putArray("groups");
         if (isFormed && zone.equals("a")) {
             for (int group = -1; group < 12; group++) {
@@ -316,6 +336,13 @@ public final class FakePool implements AutoCloseable {
                     .set("definition", sink));
         } else if (beforeOrNull != null && beforeOrNull.has("streamSinks")) {
             state.set("streamSinks", beforeOrNull.get("streamSinks"));
+        }
+        if (beforeOrNull != null && beforeOrNull.has("migration") && !put.path("migration").isNull()) {
+            state.set("migration", beforeOrNull.get("migration").deepCopy());
+        }
+        if (put.hasNonNull("migration")) {
+            ObjectNode migration = state.withObject("/migration");
+            migration.put("phase", migration.path("phase").asText("Copying")).set("definition", put.get("migration"));
         }
         return state;
     }

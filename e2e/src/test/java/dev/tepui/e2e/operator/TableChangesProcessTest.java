@@ -246,6 +246,34 @@ class TableChangesProcessTest {
         assertThat(spec("refused")).isEqualTo(before);
     }
 
+    @Test
+    void shouldBeReadyOnlyWhenAMigrationHasReachedTheRoleInItsSpec() throws Exception {
+        String path = TABLES + "moved";
+        String removal = "{\"spec\": {\"migration\": null}}";
+        api.apply(
+                path,
+                MANIFEST.formatted("moved", "moved") + "  migration: {source: {tableName: old, region: eu-west-1}}\n");
+        operator.awaitReason(path, "Ready", "PoolNotReady");
+        assertThat(operator.pool().tableNames()).doesNotContain("moved");
+
+        operator.pool().upgradeTo(12);
+        operator.awaitReason(path, "Ready", "Copying");
+        operator.pool().advanceMigration("moved", "Following");
+        operator.awaitReason(path, "MigrationSynced", "FollowingSource");
+        operator.awaitReady(path);
+        assertThat(api.mergePatch(path, removal).path("message").asText()).contains("before the cutover");
+
+        api.mergePatch(path, "{\"spec\": {\"migration\": {\"primary\": \"Target\"}}}");
+        operator.awaitReason(path, "Ready", "Draining");
+        operator.pool().advanceMigration("moved", "CutOver");
+        operator.awaitReady(path);
+
+        api.mergePatch(path, removal);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> api.get(path).at("/status/migration").isMissingNode());
+        assertThat(operator.pool().declarations("moved")).isEqualTo(3);
+    }
+
     private static void apply(String name) throws IOException, InterruptedException {
         api.apply(TABLES + name, MANIFEST.formatted(name, name));
     }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.SinkDefinitions;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.TableNames;
 import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import java.util.List;
@@ -79,7 +78,7 @@ public final class SupportedSinks {
     }
 
     private static ObjectNode withRuntimeSecret(ObservedTable observed, JsonNode sink) {
-        String secret = TableNames.runtimeSecret(
+        String secret = SinkDefinitions.runtimeSecretName(
                 observed.table().getMetadata().getName(), sink.path("name").asText());
         return sink.<ObjectNode>deepCopy().put("credentialsSecretName", secret);
     }

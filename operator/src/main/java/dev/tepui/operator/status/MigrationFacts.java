@@ -33,15 +33,19 @@ record MigrationFacts(Migration spec, MigrationState state) {
 
     /** Adds the migration to the other facts about the table. A fact that already reports a problem stays. */
     void addTo(List<Fact> facts) {
+        Optional<Fact> rejection = find(facts, ConditionType.STALLED);
+        if (rejection.isPresent()) {
+            facts.add(unsynced(rejection.get().reason(), rejection.get().message()));
+            return;
+        }
         Optional<Fact> problem = problem();
         Optional<Fact> transition = transition();
         Fact synced = problem.or(() -> transition).orElseGet(this::steadyState);
         facts.add(problem.or(this::sourceStillWritten).orElse(synced));
-        boolean isRejected = has(facts, ConditionType.STALLED);
-        if (!isRejected && STALLING.contains(synced.reason())) {
+        if (STALLING.contains(synced.reason())) {
             facts.removeIf(fact -> fact.type() == ConditionType.RECONCILING);
             facts.add(Fact.isTrue(ConditionType.STALLED, synced.reason(), synced.message()));
-        } else if (!isRejected && transition.isPresent() && !has(facts, ConditionType.RECONCILING)) {
+        } else if (transition.isPresent() && find(facts, ConditionType.RECONCILING).isEmpty()) {
             facts.add(Fact.isTrue(ConditionType.RECONCILING, synced.reason(), synced.message()));
         }
         if (transition.isPresent()) {
@@ -72,7 +76,7 @@ record MigrationFacts(Migration spec, MigrationState state) {
                 unsynced(ConditionReason.COPYING, "The pool is copying the items of the source.");
             case MigrationStatus.CUT_OVER -> wantsWrites ? null : rollingBack();
             case MigrationStatus.ROLLING_BACK -> wantsWrites ? draining() : rollingBack();
-            case MigrationStatus.DRAINING -> wantsWrites || state.writable() ? draining() : null;
+            case MigrationStatus.DRAINING -> wantsWrites ? draining() : state.writable() ? rollingBack() : null;
             default -> state.lastVerification() == null ? verifying() : wantsWrites ? draining() : null;
         });
     }
@@ -171,8 +175,8 @@ record MigrationFacts(Migration spec, MigrationState state) {
         return secondsOrNull != null && DeliveryLag.isBehind(secondsOrNull);
     }
 
-    private static boolean has(List<Fact> facts, ConditionType type) {
-        return facts.stream().anyMatch(fact -> fact.type() == type);
+    private static Optional<Fact> find(List<Fact> facts, ConditionType type) {
+        return facts.stream().filter(fact -> fact.type() == type).findFirst();
     }
 
     private static void replaceIfTrue(List<Fact> facts, Fact replacement) {
