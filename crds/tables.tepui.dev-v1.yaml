@@ -655,6 +655,152 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "indexName"
                 x-kubernetes-list-type: "map"
+              migration:
+                description: "Migrates a live table from DynamoDB or another compatible\
+                  \ endpoint into this table, which must be new or empty. The table\
+                  \ rejects writes until the cutover. Removing the field after the\
+                  \ cutover ends the migration. It cannot be removed earlier."
+                properties:
+                  copy:
+                    description: "Configures the initial copy. Defaults to a rate-limited\
+                      \ parallel Scan."
+                    properties:
+                      export:
+                        description: "An export of the source table in Amazon S3,\
+                          \ which is loaded instead of a Scan."
+                        properties:
+                          bucket:
+                            description: "The name of the bucket that holds the export."
+                            maxLength: 63
+                            minLength: 3
+                            type: "string"
+                          manifestKey:
+                            description: "The key of the export's `manifest-summary.json`."
+                            maxLength: 1024
+                            minLength: 1
+                            type: "string"
+                        required:
+                        - "bucket"
+                        - "manifestKey"
+                        type: "object"
+                      maxReadCapacityUnits:
+                        description: "The maximum read capacity units per second that\
+                          \ Scans consume at the source. Defaults to 1000."
+                        format: "int64"
+                        minimum: 1.0
+                        type: "integer"
+                      segments:
+                        description: "The number of segments of the parallel Scan.\
+                          \ Defaults to 8."
+                        format: "int32"
+                        maximum: 64.0
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
+                  primary:
+                    description: "The table that applications write to: `Source` or\
+                      \ `Target`. To cut over, stop the writes to the source and then\
+                      \ set `Target`. Setting `Source` again rolls back, which requires\
+                      \ `reverseReplication`. Defaults to `Source`."
+                    enum:
+                    - "Source"
+                    - "Target"
+                    type: "string"
+                  reverseReplication:
+                    description: "If true, the pool writes this table's changes to\
+                      \ the source after the cutover, so that you can roll back. It\
+                      \ cannot be enabled after the cutover. Defaults to false."
+                    type: "boolean"
+                  source:
+                    description: "The table to migrate from. It needs a stream with\
+                      \ `NEW_IMAGE` or `NEW_AND_OLD_IMAGES`, and this table's key\
+                      \ schema."
+                    properties:
+                      credentialsSecretName:
+                        description: "A Secret with the keys `AWS_ACCESS_KEY_ID`,\
+                          \ `AWS_SECRET_ACCESS_KEY`, and optionally `AWS_SESSION_TOKEN`\
+                          \ and `ca.crt`. It must be in the same namespace and have\
+                          \ the label `tepui.dev/external-credentials: \"true\"`.\
+                          \ Required with `endpoint` or `streamsEndpoint`. If omitted,\
+                          \ members use their own AWS identity."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "the name of a Secret with credentials must not\
+                            \ end with -runtime, which is reserved for the Secrets\
+                            \ of functions"
+                          rule: "!self.endsWith('-runtime')"
+                      endpoint:
+                        description: "The HTTP or HTTPS URL of the source's DynamoDB\
+                          \ API. Defaults to AWS's endpoint for the region. Immutable."
+                        maxLength: 512
+                        type: "string"
+                      region:
+                        description: "The region of the source table, such as `eu-west-1`.\
+                          \ Immutable."
+                        maxLength: 64
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      streamsEndpoint:
+                        description: "The HTTP or HTTPS URL of the source's DynamoDB\
+                          \ Streams API. Defaults to `endpoint` if that is set, and\
+                          \ otherwise to AWS's endpoint for the region. Immutable."
+                        maxLength: 512
+                        type: "string"
+                      tableName:
+                        description: "The name of the source table. Immutable."
+                        maxLength: 255
+                        minLength: 3
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "Invalid table/index name.  Table/index names must\
+                            \ be between 3 and 255 characters long, and may contain\
+                            \ only the characters a-z, A-Z, 0-9, '_', '-', and '.'"
+                          rule: "size(self) >= 3 && self.matches('^[a-zA-Z0-9_.-]+$')"
+                    required:
+                    - "region"
+                    - "tableName"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - fieldPath: ".endpoint"
+                      message: "endpoint must be an http or https URL with a host,\
+                        \ and without credentials or a fragment"
+                      rule: "!has(self.endpoint) || self.endpoint.matches('^https?://[^/?#@\\\
+                        \\s]+([/?][^#\\\\s]*)?$')"
+                    - fieldPath: ".streamsEndpoint"
+                      message: "streamsEndpoint must be an http or https URL with\
+                        \ a host, and without credentials or a fragment"
+                      rule: "!has(self.streamsEndpoint) || self.streamsEndpoint.matches('^https?://[^/?#@\\\
+                        \\s]+([/?][^#\\\\s]*)?$')"
+                    - fieldPath: ".credentialsSecretName"
+                      message: "endpoint and streamsEndpoint require credentialsSecretName,\
+                        \ because members use their own AWS identity only with AWS's\
+                        \ endpoints"
+                      rule: "has(self.credentialsSecretName) || !has(self.endpoint)\
+                        \ && !has(self.streamsEndpoint)"
+                    - message: "source is immutable, except for credentialsSecretName.\
+                        \ To migrate from another table, delete this Table and create\
+                        \ it again"
+                      rule: "(has(self.tableName) ? self.tableName : '') == (has(oldSelf.tableName)\
+                        \ ? oldSelf.tableName : '') && (has(self.region) ? self.region\
+                        \ : '') == (has(oldSelf.region) ? oldSelf.region : '') &&\
+                        \ (has(self.endpoint) ? self.endpoint : '') == (has(oldSelf.endpoint)\
+                        \ ? oldSelf.endpoint : '') && (has(self.streamsEndpoint) ?\
+                        \ self.streamsEndpoint : '') == (has(oldSelf.streamsEndpoint)\
+                        \ ? oldSelf.streamsEndpoint : '')"
+                  verification:
+                    description: "Any token. Changing it requests another verification,\
+                      \ which compares every item with the source and repairs differences.\
+                      \ One verification runs automatically after the copy."
+                    maxLength: 256
+                    minLength: 1
+                    type: "string"
+                required:
+                - "source"
+                type: "object"
               onDemandThroughput:
                 description: "The maximum throughput of the table. Requests above\
                   \ it are throttled. Applies only if `billingMode` is `PAY_PER_REQUEST`.\
@@ -931,20 +1077,54 @@ spec:
                     type: "string"
                 type: "object"
               streamSinks:
-                description: "Up to 10 HTTP endpoints to which the pool pushes item\
-                  \ changes as CloudEvents (change data capture). A new sink starts\
-                  \ with the next change, and needs no stream. If the field is omitted,\
-                  \ the table keeps its current sinks. An empty list removes them."
+                description: "Up to 10 destinations to which the pool delivers item\
+                  \ changes (change data capture): HTTP endpoints, Lambda handlers\
+                  \ or Kafka topics. By default, a new sink starts with the next change,\
+                  \ and needs no stream. If the field is omitted, the table keeps\
+                  \ its current sinks. An empty list removes them."
                 items:
                   properties:
                     batchSize:
                       description: "The maximum number of events per request, from\
-                        \ 1 to 1000. With 1, each event is sent on its own instead\
-                        \ of in a batch. Defaults to 100."
+                        \ 1 to 1000, or to 10000 with `function` or the format `Lambda`.\
+                        \ With 1, each CloudEvent is sent on its own instead of in\
+                        \ a batch. Defaults to 100."
                       format: "int32"
-                      maximum: 1000.0
+                      maximum: 10000.0
                       minimum: 1.0
                       type: "integer"
+                    bisectBatchOnFunctionError:
+                      description: "If true, a batch for which the handler fails is\
+                        \ split in two before the retry. Requires `function` or the\
+                        \ format `Lambda`. Defaults to false."
+                      type: "boolean"
+                    credentialsSecretName:
+                      description: "A Secret with the credentials for the destination.\
+                        \ It must be in the same namespace and have the label `tepui.dev/external-credentials:\
+                        \ \"true\"`. The keys for `url` are `token`, `ca.crt` and\
+                        \ `header.<Name>`. The keys for `kafka` are `security.protocol`,\
+                        \ `sasl.mechanism`, `username`, `password`, `ca.crt`, `tls.crt`\
+                        \ and `tls.key`. Not allowed with `function`."
+                      maxLength: 253
+                      minLength: 1
+                      pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "the name of a Secret with credentials must not end\
+                          \ with -runtime, which is reserved for the Secrets of functions"
+                        rule: "!self.endsWith('-runtime')"
+                    deadLetterCredentialsSecretName:
+                      description: "A Secret with the credentials for `deadLetterUrl`,\
+                        \ which never receives those of `credentialsSecretName`. It\
+                        \ has the same label and keys as a Secret for `url`."
+                      maxLength: 253
+                      minLength: 1
+                      pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "the name of a Secret with credentials must not end\
+                          \ with -runtime, which is reserved for the Secrets of functions"
+                        rule: "!self.endsWith('-runtime')"
                     deadLetterUrl:
                       description: "The HTTP or HTTPS URL that receives events that\
                         \ the receiver rejects, or that exceed the retry or age limit.\
@@ -964,26 +1144,156 @@ spec:
                       minItems: 1
                       type: "array"
                       x-kubernetes-list-type: "set"
+                    filterCriteria:
+                      description: "Delivers only the changes that match a filter.\
+                        \ Defaults to no filter."
+                      properties:
+                        filters:
+                          description: "Up to 5 filters. The sink delivers a change\
+                            \ that matches at least one of them."
+                          items:
+                            properties:
+                              pattern:
+                                description: "A JSON pattern in Lambda's filter syntax,\
+                                  \ such as `{\"eventName\":[\"INSERT\"]}`. It is\
+                                  \ matched against the record in the Lambda format."
+                                maxLength: 4096
+                                minLength: 2
+                                type: "string"
+                            required:
+                            - "pattern"
+                            type: "object"
+                          maxItems: 5
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "filters"
+                      type: "object"
+                    format:
+                      description: "The format of the requests to `url`: `CloudEvents`,\
+                        \ or `Lambda` for the `Records` event of a Lambda function.\
+                        \ Defaults to `CloudEvents`."
+                      enum:
+                      - "CloudEvents"
+                      - "Lambda"
+                      type: "string"
+                    function:
+                      description: "Delivers to Lambda handlers that pull events through\
+                        \ the Lambda Runtime API. The operator creates the Secret\
+                        \ `<resource name>-<sink name>-runtime`, from which the handler's\
+                        \ container takes the variable `AWS_LAMBDA_RUNTIME_API`."
+                      properties:
+                        name:
+                          description: "The function name that the handler sees in\
+                            \ its invocation context. Defaults to the name of the\
+                            \ sink."
+                          maxLength: 64
+                          minLength: 1
+                          pattern: "^[a-zA-Z0-9_-]+$"
+                          type: "string"
+                      type: "object"
+                    functionResponseTypes:
+                      description: "With `ReportBatchItemFailures`, the handler can\
+                        \ return `batchItemFailures`, and delivery resumes at the\
+                        \ first failed record. Requires `function` or the format `Lambda`."
+                      items:
+                        enum:
+                        - "ReportBatchItemFailures"
+                        type: "string"
+                      maxItems: 1
+                      type: "array"
+                      x-kubernetes-list-type: "atomic"
+                    initialSnapshot:
+                      description: "If true, the sink delivers all existing items\
+                        \ and then the changes, without a gap. It is read only when\
+                        \ the sink is created. Defaults to false."
+                      type: "boolean"
+                    kafka:
+                      description: "Delivers to a Kafka topic."
+                      properties:
+                        bootstrapServers:
+                          description: "The addresses of up to 16 brokers, each as\
+                            \ `host:port`."
+                          items:
+                            maxLength: 260
+                            type: "string"
+                            x-kubernetes-validations:
+                            - message: "each of bootstrapServers must be one host:port,\
+                                \ without a scheme"
+                              rule: "self.matches('^([a-zA-Z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\
+                                \\]):[1-9][0-9]{0,4}$')"
+                          maxItems: 16
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                        compression:
+                          description: "The compression of record batches: `none`,\
+                            \ `gzip` or `lz4`. Defaults to `none`."
+                          enum:
+                          - "none"
+                          - "gzip"
+                          - "lz4"
+                          type: "string"
+                        deadLetterTopic:
+                          description: "The topic that receives a notice for each\
+                            \ change that the broker rejects, or that exceeds the\
+                            \ retry or age limit."
+                          maxLength: 249
+                          minLength: 1
+                          pattern: "^[a-zA-Z0-9._-]+$"
+                          type: "string"
+                        format:
+                          description: "The format of the records: `DynamoDB` for\
+                            \ DynamoDB's stream record, or `Debezium` for Debezium's\
+                            \ envelope with plain JSON values. Defaults to `DynamoDB`."
+                          enum:
+                          - "DynamoDB"
+                          - "Debezium"
+                          type: "string"
+                        topic:
+                          description: "The topic that receives the changes. The key\
+                            \ of each record is the item's primary key."
+                          maxLength: 249
+                          minLength: 1
+                          pattern: "^[a-zA-Z0-9._-]+$"
+                          type: "string"
+                      required:
+                      - "bootstrapServers"
+                      - "topic"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - fieldPath: ".deadLetterTopic"
+                        message: "deadLetterTopic must differ from topic"
+                        rule: "!has(self.deadLetterTopic) || self.deadLetterTopic\
+                          \ != self.topic"
                     localWritesOnly:
                       description: "If true, a sink of a global table receives only\
                         \ the changes that were written in this region. With the same\
                         \ sink in every region, the receiver then gets each write\
                         \ from one region only. Defaults to false."
                       type: "boolean"
+                    maximumBatchingWindowInSeconds:
+                      description: "The maximum time to wait for a full batch, from\
+                        \ 0 to 300 seconds. Defaults to 0."
+                      format: "int32"
+                      maximum: 300.0
+                      minimum: 0.0
+                      type: "integer"
                     maximumRecordAgeInSeconds:
                       description: "The maximum age of an undelivered change: 60 to\
                         \ 604800 seconds, or -1 for no limit. An older change goes\
-                        \ to `deadLetterUrl`, or is dropped if that is not set. Defaults\
-                        \ to -1."
+                        \ to the dead-letter destination, or is dropped if there is\
+                        \ none. Defaults to -1."
                       format: "int32"
                       maximum: 604800.0
                       minimum: -1.0
                       type: "integer"
                     maximumRetryAttempts:
                       description: "The maximum number of retries of a failed request\
-                        \ before its events go to `deadLetterUrl`: 0 to 10000, or\
-                        \ -1 for no limit. A limit requires `deadLetterUrl`. Defaults\
-                        \ to -1."
+                        \ before its events go to the dead-letter destination: 0 to\
+                        \ 10000, or -1 for no limit. A limit requires `deadLetterUrl`\
+                        \ or `kafka.deadLetterTopic`. Defaults to -1."
                       format: "int32"
                       maximum: 10000.0
                       minimum: -1.0
@@ -999,6 +1309,23 @@ spec:
                           \ letters, digits and hyphens, and must start and end with\
                           \ a letter or a digit"
                         rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
+                    parallelizationFactor:
+                      description: "The number of concurrent batches per replication\
+                        \ group, from 1 to 10. The changes of an item stay in order.\
+                        \ Defaults to 1."
+                      format: "int32"
+                      maximum: 10.0
+                      minimum: 1.0
+                      type: "integer"
+                    startingPosition:
+                      description: "The first change that the sink delivers: `LATEST`\
+                        \ for the next one, or `TRIM_HORIZON` for the oldest one in\
+                        \ the table's stream, if it has one. It is read only when\
+                        \ the sink is created. Defaults to `LATEST`."
+                      enum:
+                      - "LATEST"
+                      - "TRIM_HORIZON"
+                      type: "string"
                     streamViewType:
                       description: "The item data in each event: `KEYS_ONLY`, `NEW_IMAGE`,\
                         \ `OLD_IMAGE` or `NEW_AND_OLD_IMAGES`. Defaults to `NEW_AND_OLD_IMAGES`."
@@ -1009,44 +1336,98 @@ spec:
                       - "OLD_IMAGE"
                       type: "string"
                     timeoutSeconds:
-                      description: "The timeout of each request, from 1 to 300 seconds.\
-                        \ Defaults to 10."
+                      description: "The timeout of each request, from 1 to 300 seconds,\
+                        \ or to 900 with `function` or the format `Lambda`. Defaults\
+                        \ to 10."
                       format: "int32"
-                      maximum: 300.0
+                      maximum: 900.0
                       minimum: 1.0
                       type: "integer"
                     url:
                       description: "The HTTP or HTTPS URL to which the pool posts\
                         \ the events. A 2xx response acknowledges them. Delivery is\
                         \ at least once, and a redelivered event has the same `id`.\
-                        \ Credentials are not supported."
+                        \ Set exactly one of `url`, `function` and `kafka`."
                       maxLength: 2048
                       type: "string"
                   required:
                   - "name"
-                  - "url"
                   type: "object"
                   x-kubernetes-validations:
+                  - message: "a stream sink must specify exactly one of url, function\
+                      \ and kafka"
+                    rule: "[has(self.url), has(self.function), has(self.kafka)].exists_one(given,\
+                      \ given)"
                   - fieldPath: ".url"
                     message: "url must be an http or https URL with a host, and without\
                       \ credentials or a fragment"
-                    rule: "self.url.matches('^https?://[^/?#@\\\\s]+([/?][^#\\\\s]*)?$')"
+                    rule: "!has(self.url) || self.url.matches('^https?://[^/?#@\\\\\
+                      s]+([/?][^#\\\\s]*)?$')"
+                  - fieldPath: ".format"
+                    message: "format requires url. For a Kafka sink, set kafka.format\
+                      \ instead"
+                    rule: "!has(self.format) || has(self.url)"
+                  - fieldPath: ".credentialsSecretName"
+                    message: "credentialsSecretName is not allowed with function,\
+                      \ because the operator generates the Secret of a function"
+                    rule: "!has(self.function) || !has(self.credentialsSecretName)"
                   - fieldPath: ".deadLetterUrl"
                     message: "deadLetterUrl must be an http or https URL with a host,\
                       \ and without credentials or a fragment"
                     rule: "!has(self.deadLetterUrl) || self.deadLetterUrl.matches('^https?://[^/?#@\\\
                       \\s]+([/?][^#\\\\s]*)?$')"
+                  - fieldPath: ".deadLetterUrl"
+                    message: "a stream sink must specify at most one of deadLetterUrl\
+                      \ and kafka.deadLetterTopic"
+                    rule: "!has(self.deadLetterUrl) || !(has(self.kafka) && has(self.kafka.deadLetterTopic))"
+                  - fieldPath: ".deadLetterCredentialsSecretName"
+                    message: "deadLetterCredentialsSecretName requires deadLetterUrl"
+                    rule: "!has(self.deadLetterCredentialsSecretName) || has(self.deadLetterUrl)"
                   - fieldPath: ".maximumRetryAttempts"
-                    message: "maximumRetryAttempts requires deadLetterUrl, because\
-                      \ failed events are never dropped. Set deadLetterUrl, or remove\
-                      \ the retry limit"
+                    message: "maximumRetryAttempts requires deadLetterUrl or kafka.deadLetterTopic,\
+                      \ because failed events are never dropped. Set one of them,\
+                      \ or remove the retry limit"
                     rule: "!has(self.maximumRetryAttempts) || self.maximumRetryAttempts\
-                      \ == -1 || has(self.deadLetterUrl)"
+                      \ == -1 || has(self.deadLetterUrl) || has(self.kafka) && has(self.kafka.deadLetterTopic)"
                   - fieldPath: ".maximumRecordAgeInSeconds"
                     message: "maximumRecordAgeInSeconds must be from 60 to 604800,\
                       \ or -1 for no limit"
                     rule: "!has(self.maximumRecordAgeInSeconds) || self.maximumRecordAgeInSeconds\
                       \ == -1 || self.maximumRecordAgeInSeconds >= 60"
+                  - fieldPath: ".functionResponseTypes"
+                    message: "functionResponseTypes requires function, or url with\
+                      \ the format Lambda"
+                    rule: "!has(self.functionResponseTypes) || size(self.functionResponseTypes)\
+                      \ == 0 || has(self.function) || has(self.format) && self.format\
+                      \ == 'Lambda'"
+                  - fieldPath: ".bisectBatchOnFunctionError"
+                    message: "bisectBatchOnFunctionError requires function, or url\
+                      \ with the format Lambda"
+                    rule: "!has(self.bisectBatchOnFunctionError) || !self.bisectBatchOnFunctionError\
+                      \ || has(self.function) || has(self.format) && self.format ==\
+                      \ 'Lambda'"
+                  - fieldPath: ".batchSize"
+                    message: "batchSize above 1000 requires function, or url with\
+                      \ the format Lambda"
+                    rule: "!has(self.batchSize) || self.batchSize <= 1000 || has(self.function)\
+                      \ || has(self.format) && self.format == 'Lambda'"
+                  - fieldPath: ".timeoutSeconds"
+                    message: "timeoutSeconds above 300 requires function, or url with\
+                      \ the format Lambda"
+                    rule: "!has(self.timeoutSeconds) || self.timeoutSeconds <= 300\
+                      \ || has(self.function) || has(self.format) && self.format ==\
+                      \ 'Lambda'"
+                  - fieldPath: ".initialSnapshot"
+                    message: "initialSnapshot cannot be combined with the startingPosition\
+                      \ TRIM_HORIZON, because the snapshot already reflects all earlier\
+                      \ changes"
+                    rule: "!has(self.initialSnapshot) || !self.initialSnapshot ||\
+                      \ !has(self.startingPosition) || self.startingPosition == 'LATEST'"
+                  - fieldPath: ".initialSnapshot"
+                    message: "initialSnapshot requires INSERT in eventNames, because\
+                      \ existing items are sent as INSERT events"
+                    rule: "!has(self.initialSnapshot) || !self.initialSnapshot ||\
+                      \ !has(self.eventNames) || self.eventNames.exists(e, e == 'INSERT')"
                 maxItems: 10
                 type: "array"
                 x-kubernetes-list-map-keys:
@@ -2330,6 +2711,15 @@ spec:
                 \ || !self.streamSpecification.streamEnabled || !oldSelf.streamSpecification.streamEnabled\
                 \ || !has(self.streamSpecification.streamViewType) || !has(oldSelf.streamSpecification.streamViewType)\
                 \ || self.streamSpecification.streamViewType == oldSelf.streamSpecification.streamViewType"
+            - fieldPath: ".migration"
+              message: "migration cannot be combined with restoreFrom or restoreInPlace.\
+                \ Restore into another table, or end the migration first"
+              rule: "!has(self.migration) || !has(self.restoreFrom) && !has(self.restoreInPlace)"
+            - fieldPath: ".migration"
+              message: "migration cannot be combined with tableReplicas. Add the regions\
+                \ after you have cut over and removed migration"
+              rule: "!has(self.migration) || !has(self.tableReplicas) || size(self.tableReplicas)\
+                \ == 0"
             - fieldPath: ".poolRef"
               message: "poolRef is immutable: a table cannot move to another pool.\
                 \ Create a new table in that pool instead"
@@ -2610,6 +3000,98 @@ spec:
               latestStreamLabel:
                 description: "The label of the table's latest stream, which is a timestamp."
                 type: "string"
+              migration:
+                description: "The state of the live migration. Absent if the table\
+                  \ has none."
+                properties:
+                  changesApplied:
+                    description: "The number of changes from the source's stream that\
+                      \ have been applied. Refreshed periodically."
+                    format: "int64"
+                    type: "integer"
+                  cutoverTime:
+                    description: "The time of the cutover, in RFC 3339 format."
+                    type: "string"
+                  itemsCopied:
+                    description: "The number of items that the initial copy has read.\
+                      \ Refreshed periodically."
+                    format: "int64"
+                    type: "integer"
+                  itemsTotal:
+                    description: "The source's estimate of its number of items."
+                    format: "int64"
+                    type: "integer"
+                  lagSeconds:
+                    description: "How far this table is behind the source, in seconds.\
+                      \ Refreshed periodically."
+                    format: "int64"
+                    type: "integer"
+                  lastSourceWriteTime:
+                    description: "The time of the last known write to the source,\
+                      \ in RFC 3339 format. Refreshed periodically."
+                    type: "string"
+                  lastVerification:
+                    description: "The result of the last complete verification."
+                    properties:
+                      completionTime:
+                        description: "The time at which the verification ended, in\
+                          \ RFC 3339 format."
+                        type: "string"
+                      differences:
+                        description: "The number of items that differed."
+                        format: "int64"
+                        type: "integer"
+                      itemsCompared:
+                        description: "The number of items that were compared."
+                        format: "int64"
+                        type: "integer"
+                      repaired:
+                        description: "The number of differing items that were repaired."
+                        format: "int64"
+                        type: "integer"
+                      token:
+                        description: "The value of `spec.migration.verification` that\
+                          \ requested the verification, if any."
+                        type: "string"
+                    type: "object"
+                  message:
+                    description: "A human-readable description of the phase."
+                    type: "string"
+                  phase:
+                    description: "The phase: `Starting`, `Copying`, `Following`, `Verifying`,\
+                      \ `Draining`, `CutOver` or `RollingBack`. The table accepts\
+                      \ writes only in `CutOver`."
+                    type: "string"
+                  problem:
+                    description: "The problem that stalls the migration. Absent if\
+                      \ no problem is known."
+                    properties:
+                      message:
+                        description: "What happened and what to do."
+                        type: "string"
+                      reason:
+                        description: "A machine-readable reason, in CamelCase."
+                        type: "string"
+                    type: "object"
+                  reverseLagSeconds:
+                    description: "How far the source is behind this table during reverse\
+                      \ replication, in seconds. Refreshed periodically."
+                    format: "int64"
+                    type: "integer"
+                  segments:
+                    description: "The number of segments of the initial copy."
+                    format: "int32"
+                    type: "integer"
+                  segmentsDone:
+                    description: "The number of segments of the initial copy that\
+                      \ are complete."
+                    format: "int32"
+                    type: "integer"
+                  sourceStillWritten:
+                    description: "True if an application writes to the source although\
+                      \ `primary` is `Target`."
+                    type: "boolean"
+                type: "object"
               observedGeneration:
                 description: "The `metadata.generation` that this status describes.\
                   \ It is -1 until the first reconciliation."
@@ -2958,6 +3440,19 @@ spec:
                         \ Refreshed periodically."
                       format: "int64"
                       type: "integer"
+                    snapshot:
+                      description: "The progress of the initial snapshot. Absent for\
+                        \ a sink without one."
+                      properties:
+                        completed:
+                          description: "True once all existing items have been sent."
+                          type: "boolean"
+                        percent:
+                          description: "The estimated percentage of the table that\
+                            \ has been read, from 0 to 100."
+                          format: "int32"
+                          type: "integer"
+                      type: "object"
                     status:
                       description: "The state of the sink: `STARTING` until the pool\
                         \ captures every change for it, and then `ACTIVE`."
@@ -3133,6 +3628,41 @@ spec:
         required:
         - "spec"
         type: "object"
+        x-kubernetes-validations:
+        - fieldPath: ".spec.streamSinks"
+          message: "the names of the resource and of a sink with function must have\
+            \ at most 244 characters together, because they form the name of a Secret"
+          rule: "!has(self.spec.streamSinks) || self.spec.streamSinks.all(s, !has(s.function)\
+            \ || size(self.metadata.name) + size(s.name) <= 244)"
+        - fieldPath: ".spec.migration"
+          message: "migration cannot be removed before the cutover, because the table\
+            \ may be incomplete. Set primary to Target and wait for the phase CutOver.\
+            \ To abort the migration, delete the Table"
+          rule: "has(self.spec.migration) || !has(oldSelf.spec.migration) || !has(oldSelf.status)\
+            \ || !has(oldSelf.status.migration) || has(oldSelf.status) && has(oldSelf.status.migration)\
+            \ && has(oldSelf.status.migration.phase) && oldSelf.status.migration.phase\
+            \ == 'CutOver' && has(oldSelf.spec.migration.primary) && oldSelf.spec.migration.primary\
+            \ == 'Target' || has(oldSelf.status.migration.problem) && has(oldSelf.status.migration.problem.reason)\
+            \ && oldSelf.status.migration.problem.reason == 'RecoveryNeedsDecision'"
+        - fieldPath: ".spec.migration.primary"
+          message: "a rollback requires reverseReplication, because the source would\
+            \ otherwise lack the writes since the cutover"
+          rule: "!has(self.spec.migration) || !has(oldSelf.spec.migration) || !(has(oldSelf.status)\
+            \ && has(oldSelf.status.migration) && has(oldSelf.status.migration.phase)\
+            \ && oldSelf.status.migration.phase == 'CutOver' && has(oldSelf.spec.migration.primary)\
+            \ && oldSelf.spec.migration.primary == 'Target') || has(self.spec.migration.primary)\
+            \ && self.spec.migration.primary == 'Target' || has(oldSelf.spec.migration.reverseReplication)\
+            \ && oldSelf.spec.migration.reverseReplication && has(self.spec.migration.reverseReplication)\
+            \ && self.spec.migration.reverseReplication"
+        - fieldPath: ".spec.migration.reverseReplication"
+          message: "reverseReplication cannot be enabled after the cutover, because\
+            \ the writes since then were not captured"
+          rule: "!has(self.spec.migration) || !has(oldSelf.spec.migration) || !(has(oldSelf.status)\
+            \ && has(oldSelf.status.migration) && has(oldSelf.status.migration.phase)\
+            \ && oldSelf.status.migration.phase == 'CutOver' && has(oldSelf.spec.migration.primary)\
+            \ && oldSelf.spec.migration.primary == 'Target') || has(oldSelf.spec.migration.reverseReplication)\
+            \ && oldSelf.spec.migration.reverseReplication || !(has(self.spec.migration.reverseReplication)\
+            \ && self.spec.migration.reverseReplication)"
     served: true
     storage: true
     subresources:

@@ -11,7 +11,8 @@ import io.fabric8.generator.annotation.Size;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EventFilter(
         @Required
-        @JsonPropertyDescription("A JSON pattern in Lambda's filter syntax, such as `{\"eventName\":[\"INSERT\"]}`. It is"
-                + " matched against the record in the Lambda format.")
+        @JsonPropertyDescription(
+                "A JSON pattern in Lambda's filter syntax, such as `{\"eventName\":[\"INSERT\"]}`. It is"
+                        + " matched against the record in the Lambda format.")
         @Size(min = 2, max = 4096)
         String pattern) {}

@@ -11,25 +11,29 @@ import io.fabric8.generator.annotation.Size;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Migration(
         @Required
-        @JsonPropertyDescription("The table to migrate from. It needs a stream with `NEW_IMAGE` or `NEW_AND_OLD_IMAGES`,"
-                + " and this table's key schema.")
+        @JsonPropertyDescription(
+                "The table to migrate from. It needs a stream with `NEW_IMAGE` or `NEW_AND_OLD_IMAGES`,"
+                        + " and this table's key schema.")
         MigrationSource source,
 
         @JsonPropertyDescription("Configures the initial copy. Defaults to a rate-limited parallel Scan.")
         MigrationCopy copy,
 
-        @JsonPropertyDescription("Any token. Changing it requests another verification, which compares every item with the"
-                + " source and repairs differences. One verification runs automatically after the copy.")
+        @JsonPropertyDescription(
+                "Any token. Changing it requests another verification, which compares every item with the"
+                        + " source and repairs differences. One verification runs automatically after the copy.")
         @Size(min = 1, max = 256)
         String verification,
 
-        @JsonPropertyDescription("If true, the pool writes this table's changes to the source after the cutover, so that"
-                + " you can roll back. It cannot be enabled after the cutover. Defaults to false.")
+        @JsonPropertyDescription(
+                "If true, the pool writes this table's changes to the source after the cutover, so that"
+                        + " you can roll back. It cannot be enabled after the cutover. Defaults to false.")
         Boolean reverseReplication,
 
-        @JsonPropertyDescription("The table that applications write to: `Source` or `Target`. To cut over, stop the writes"
-                + " to the source and then set `Target`. Setting `Source` again rolls back, which requires"
-                + " `reverseReplication`. Defaults to `Source`.")
+        @JsonPropertyDescription(
+                "The table that applications write to: `Source` or `Target`. To cut over, stop the writes"
+                        + " to the source and then set `Target`. Setting `Source` again rolls back, which requires"
+                        + " `reverseReplication`. Defaults to `Source`.")
         String primary) {
     /** Applications write to the source, and the table rejects their writes. */
     public static final String SOURCE = "Source";

@@ -10,14 +10,12 @@ import io.fabric8.generator.annotation.Min;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MigrationCopy(
-        @JsonPropertyDescription("The maximum read capacity units per second that Scans consume at the source. Defaults to"
-                + " 1000.")
+        @JsonPropertyDescription(
+                "The maximum read capacity units per second that Scans consume at the source. Defaults to" + " 1000.")
         @Min(1)
         Long maxReadCapacityUnits,
 
-        @JsonPropertyDescription("The number of segments of the parallel Scan. Defaults to 8.")
-        @Min(1)
-        @Max(64)
+        @JsonPropertyDescription("The number of segments of the parallel Scan. Defaults to 8.") @Min(1) @Max(64)
         Integer segments,
 
         @JsonPropertyDescription("An export of the source table in Amazon S3, which is loaded instead of a Scan.")

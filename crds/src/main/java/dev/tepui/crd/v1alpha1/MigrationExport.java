@@ -10,9 +10,7 @@ import io.fabric8.generator.annotation.Size;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MigrationExport(
-        @Required
-        @JsonPropertyDescription("The name of the bucket that holds the export.")
-        @Size(min = 3, max = 63)
+        @Required @JsonPropertyDescription("The name of the bucket that holds the export.") @Size(min = 3, max = 63)
         String bucket,
 
         @Required

@@ -10,9 +10,7 @@ import io.fabric8.generator.annotation.Size;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MigrationSource(
-        @Required
-        @JsonPropertyDescription("The name of the source table. Immutable.")
-        @Size(min = 3, max = 255)
+        @Required @JsonPropertyDescription("The name of the source table. Immutable.") @Size(min = 3, max = 255)
         String tableName,
 
         @Required
@@ -20,8 +18,9 @@ public record MigrationSource(
         @Size(min = 1, max = 64)
         String region,
 
-        @JsonPropertyDescription("The HTTP or HTTPS URL of the source's DynamoDB API. Defaults to AWS's endpoint for the"
-                + " region. Immutable.")
+        @JsonPropertyDescription(
+                "The HTTP or HTTPS URL of the source's DynamoDB API. Defaults to AWS's endpoint for the"
+                        + " region. Immutable.")
         @Size(max = 512)
         String endpoint,
 

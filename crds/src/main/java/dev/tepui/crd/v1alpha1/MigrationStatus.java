@@ -27,8 +27,8 @@ public record MigrationStatus(
         @JsonPropertyDescription("The number of segments of the initial copy.")
         Integer segments,
 
-        @JsonPropertyDescription("The number of changes from the source's stream that have been applied. Refreshed"
-                + " periodically.")
+        @JsonPropertyDescription(
+                "The number of changes from the source's stream that have been applied. Refreshed" + " periodically.")
         Long changesApplied,
 
         @JsonPropertyDescription("How far this table is behind the source, in seconds. Refreshed periodically.")
@@ -38,8 +38,8 @@ public record MigrationStatus(
                 + " Refreshed periodically.")
         Long reverseLagSeconds,
 
-        @JsonPropertyDescription("The time of the last known write to the source, in RFC 3339 format. Refreshed"
-                + " periodically.")
+        @JsonPropertyDescription(
+                "The time of the last known write to the source, in RFC 3339 format. Refreshed" + " periodically.")
         String lastSourceWriteTime,
 
         @JsonPropertyDescription("True if an application writes to the source although `primary` is `Target`.")

@@ -9,7 +9,8 @@ import io.fabric8.generator.annotation.Size;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SinkFunction(
-        @JsonPropertyDescription("The function name that the handler sees in its invocation context. Defaults to the name"
-                + " of the sink.")
+        @JsonPropertyDescription(
+                "The function name that the handler sees in its invocation context. Defaults to the name"
+                        + " of the sink.")
         @Size(min = 1, max = 64)
         String name) {}

@@ -17,7 +17,8 @@ public record SinkKafka(
         List<String> bootstrapServers,
 
         @Required
-        @JsonPropertyDescription("The topic that receives the changes. The key of each record is the item's primary key.")
+        @JsonPropertyDescription(
+                "The topic that receives the changes. The key of each record is the item's primary key.")
         @Size(min = 1, max = 249)
         String topic,
 

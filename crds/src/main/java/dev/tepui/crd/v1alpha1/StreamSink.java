@@ -28,9 +28,10 @@ public record StreamSink(
         @Size(max = 2048)
         String url,
 
-        @JsonPropertyDescription("The maximum number of events per request, from 1 to 1000, or to 10000 with `function` or"
-                + " the format `Lambda`. With 1, each CloudEvent is sent on its own instead of in a batch."
-                + " Defaults to 100.")
+        @JsonPropertyDescription(
+                "The maximum number of events per request, from 1 to 1000, or to 10000 with `function` or"
+                        + " the format `Lambda`. With 1, each CloudEvent is sent on its own instead of in a batch."
+                        + " Defaults to 100.")
         @Min(1)
         @Max(10_000)
         Integer batchSize,
@@ -45,9 +46,10 @@ public record StreamSink(
         @Size(min = 1, max = 3)
         List<StreamEventName> eventNames,
 
-        @JsonPropertyDescription("The maximum age of an undelivered change: 60 to 604800 seconds, or -1 for no limit. An"
-                + " older change goes to the dead-letter destination, or is dropped if there is none."
-                + " Defaults to -1.")
+        @JsonPropertyDescription(
+                "The maximum age of an undelivered change: 60 to 604800 seconds, or -1 for no limit. An"
+                        + " older change goes to the dead-letter destination, or is dropped if there is none."
+                        + " Defaults to -1.")
         @Min(-1)
         @Max(604_800)
         Integer maximumRecordAgeInSeconds,
@@ -74,8 +76,9 @@ public record StreamSink(
                 + " one region only. Defaults to false.")
         Boolean localWritesOnly,
 
-        @JsonPropertyDescription("The format of the requests to `url`: `CloudEvents`, or `Lambda` for the `Records` event"
-                + " of a Lambda function. Defaults to `CloudEvents`.")
+        @JsonPropertyDescription(
+                "The format of the requests to `url`: `CloudEvents`, or `Lambda` for the `Records` event"
+                        + " of a Lambda function. Defaults to `CloudEvents`.")
         String format,
 
         @JsonPropertyDescription("Delivers to Lambda handlers that pull events through the Lambda Runtime API. The"
@@ -86,11 +89,12 @@ public record StreamSink(
         @JsonPropertyDescription("Delivers to a Kafka topic.")
         SinkKafka kafka,
 
-        @JsonPropertyDescription("A Secret with the credentials for the destination. It must be in the same namespace and"
-                + " have the label `tepui.dev/external-credentials: \"true\"`. The keys for `url` are `token`,"
-                + " `ca.crt` and `header.<Name>`. The keys for `kafka` are `security.protocol`,"
-                + " `sasl.mechanism`, `username`, `password`, `ca.crt`, `tls.crt` and `tls.key`. Not allowed"
-                + " with `function`.")
+        @JsonPropertyDescription(
+                "A Secret with the credentials for the destination. It must be in the same namespace and"
+                        + " have the label `tepui.dev/external-credentials: \"true\"`. The keys for `url` are `token`,"
+                        + " `ca.crt` and `header.<Name>`. The keys for `kafka` are `security.protocol`,"
+                        + " `sasl.mechanism`, `username`, `password`, `ca.crt`, `tls.crt` and `tls.key`. Not allowed"
+                        + " with `function`.")
         @Size(min = 1, max = 253)
         String credentialsSecretName,
 
@@ -102,8 +106,9 @@ public record StreamSink(
         @JsonPropertyDescription("Delivers only the changes that match a filter. Defaults to no filter.")
         FilterCriteria filterCriteria,
 
-        @JsonPropertyDescription("With `ReportBatchItemFailures`, the handler can return `batchItemFailures`, and delivery"
-                + " resumes at the first failed record. Requires `function` or the format `Lambda`.")
+        @JsonPropertyDescription(
+                "With `ReportBatchItemFailures`, the handler can return `batchItemFailures`, and delivery"
+                        + " resumes at the first failed record. Requires `function` or the format `Lambda`.")
         @Size(max = 1)
         List<String> functionResponseTypes,
 
@@ -112,14 +117,16 @@ public record StreamSink(
         @Max(300)
         Integer maximumBatchingWindowInSeconds,
 
-        @JsonPropertyDescription("The number of concurrent batches per replication group, from 1 to 10. The changes of an"
-                + " item stay in order. Defaults to 1.")
+        @JsonPropertyDescription(
+                "The number of concurrent batches per replication group, from 1 to 10. The changes of an"
+                        + " item stay in order. Defaults to 1.")
         @Min(1)
         @Max(10)
         Integer parallelizationFactor,
 
-        @JsonPropertyDescription("If true, a batch for which the handler fails is split in two before the retry. Requires"
-                + " `function` or the format `Lambda`. Defaults to false.")
+        @JsonPropertyDescription(
+                "If true, a batch for which the handler fails is split in two before the retry. Requires"
+                        + " `function` or the format `Lambda`. Defaults to false.")
         Boolean bisectBatchOnFunctionError,
 
         @JsonPropertyDescription("The first change that the sink delivers: `LATEST` for the next one, or `TRIM_HORIZON`"
@@ -127,8 +134,9 @@ public record StreamSink(
                 + " is created. Defaults to `LATEST`.")
         StartingPosition startingPosition,
 
-        @JsonPropertyDescription("If true, the sink delivers all existing items and then the changes, without a gap. It is"
-                + " read only when the sink is created. Defaults to false.")
+        @JsonPropertyDescription(
+                "If true, the sink delivers all existing items and then the changes, without a gap. It is"
+                        + " read only when the sink is created. Defaults to false.")
         Boolean initialSnapshot) {
     /** The format that sends CloudEvents. */
     public static final String CLOUD_EVENTS = "CloudEvents";

@@ -337,7 +337,9 @@ public final class FakePool implements AutoCloseable {
         } else if (beforeOrNull != null && beforeOrNull.has("streamSinks")) {
             state.set("streamSinks", beforeOrNull.get("streamSinks"));
         }
-        if (beforeOrNull != null && beforeOrNull.has("migration") && !put.path("migration").isNull()) {
+        if (beforeOrNull != null
+                && beforeOrNull.has("migration")
+                && !put.path("migration").isNull()) {
             state.set("migration", beforeOrNull.get("migration").deepCopy());
         }
         if (put.hasNonNull("migration")) {

@@ -23,7 +23,9 @@ public final class DesiredRegions {
      */
     public static TableSpec in(Table table, Stream<GlobalTable> all) {
         TableSpec own = table.getSpec();
-        Optional<GlobalTable> wish = own.getTableReplicas() == null && own.getMigration() == null ? of(own.getTableName(), all) : Optional.empty();
+        Optional<GlobalTable> wish = own.getTableReplicas() == null && own.getMigration() == null
+                ? of(own.getTableName(), all)
+                : Optional.empty();
         return wish.map(global -> {
                     TableSpec with = JSON.convertValue(own, TableSpec.class);
                     with.setTableReplicas(global.getSpec().getReplicationGroup().stream()

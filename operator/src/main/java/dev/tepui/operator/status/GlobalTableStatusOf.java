@@ -87,8 +87,8 @@ public final class GlobalTableStatusOf {
         if (table.get().getSpec().getMigration() != null) {
             return waiting(
                     ConditionReason.CREATING,
-                    "The regions are added when you have cut over and removed spec.migration from the Table "
-                            + resource + ".");
+                    "The regions are added when you have cut over and removed spec.migration from the Table " + resource
+                            + ".");
         }
         List<Condition> conditions = Optional.ofNullable(table.get().getStatus())
                 .map(TableStatus::getConditions)

@@ -45,7 +45,8 @@ record MigrationFacts(Migration spec, MigrationState state) {
         if (STALLING.contains(synced.reason())) {
             facts.removeIf(fact -> fact.type() == ConditionType.RECONCILING);
             facts.add(Fact.isTrue(ConditionType.STALLED, synced.reason(), synced.message()));
-        } else if (transition.isPresent() && find(facts, ConditionType.RECONCILING).isEmpty()) {
+        } else if (transition.isPresent()
+                && find(facts, ConditionType.RECONCILING).isEmpty()) {
             facts.add(Fact.isTrue(ConditionType.RECONCILING, synced.reason(), synced.message()));
         }
         if (transition.isPresent()) {
@@ -69,16 +70,17 @@ record MigrationFacts(Migration spec, MigrationState state) {
             return Optional.of(unsynced(ConditionReason.STARTING, "The pool has not confirmed the migration yet."));
         }
         boolean wantsWrites = spec == null || Migration.TARGET.equals(spec.primary());
-        return Optional.ofNullable(switch (state.phase()) {
-            case MigrationStatus.STARTING ->
-                unsynced(ConditionReason.STARTING, "The migration is starting. The table rejects writes.");
-            case MigrationStatus.COPYING ->
-                unsynced(ConditionReason.COPYING, "The pool is copying the items of the source.");
-            case MigrationStatus.CUT_OVER -> wantsWrites ? null : rollingBack();
-            case MigrationStatus.ROLLING_BACK -> wantsWrites ? draining() : rollingBack();
-            case MigrationStatus.DRAINING -> wantsWrites ? draining() : state.writable() ? rollingBack() : null;
-            default -> state.lastVerification() == null ? verifying() : wantsWrites ? draining() : null;
-        });
+        return Optional.ofNullable(
+                switch (state.phase()) {
+                    case MigrationStatus.STARTING ->
+                        unsynced(ConditionReason.STARTING, "The migration is starting. The table rejects writes.");
+                    case MigrationStatus.COPYING ->
+                        unsynced(ConditionReason.COPYING, "The pool is copying the items of the source.");
+                    case MigrationStatus.CUT_OVER -> wantsWrites ? null : rollingBack();
+                    case MigrationStatus.ROLLING_BACK -> wantsWrites ? draining() : rollingBack();
+                    case MigrationStatus.DRAINING -> wantsWrites ? draining() : state.writable() ? rollingBack() : null;
+                    default -> state.lastVerification() == null ? verifying() : wantsWrites ? draining() : null;
+                });
     }
 
     private Fact steadyState() {

@@ -18,7 +18,8 @@ final class SinkStatusOf {
     /** One entry for each sink, null when there are none. */
     static List<StreamSinkStatus> entries(TableState state) {
         List<StreamSinkStatus> entries = state.streamSinks().stream()
-                .map(sink -> new StreamSinkStatus(sink.name(), sink.status(), sink.oldestSeconds(), sink.lastFailure(), sink.snapshot()))
+                .map(sink -> new StreamSinkStatus(
+                        sink.name(), sink.status(), sink.oldestSeconds(), sink.lastFailure(), sink.snapshot()))
                 .toList();
         return entries.isEmpty() ? null : entries;
     }

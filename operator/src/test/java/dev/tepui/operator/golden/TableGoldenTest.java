@@ -48,8 +48,8 @@ import org.junit.jupiter.api.TestFactory;
  * ({@code in-namespace}), and optionally a file with the pool's rejection of the declaration.
  *
  * <p>Outputs: the definition, the declaration if it contains more ({@code declared}), the declared {@code sinks},
- * {@code autoscaling} and {@code migration}, a shorter {@code poll} interval, the plan or deletion plan, the status and the events. The cases in {@code createtable} convert
- * an SDK request to a resource and back.
+ * {@code autoscaling} and {@code migration}, a shorter {@code poll} interval, the plan or deletion plan, the status and
+ * the events. The cases in {@code createtable} convert an SDK request to a resource and back.
  */
 class TableGoldenTest {
     private static final Instant NOW = Instant.parse("2026-11-23T12:00:00Z");
