@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.ItemRules;
+import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.LocalIndexes;
@@ -67,6 +68,17 @@ public final class TableAccess {
 
     public TableDefinition definition() {
         return table.definition();
+    }
+
+    /**
+     * Rejects a write to the target of a live migration before any part of the request is applied. The groups enforce
+     * this too, because this node's catalogue may be stale.
+     */
+    public void checkWritable() {
+        if (table.isWriteProtected()) {
+            throw new TableLookup.OutdatedException(
+                    ApiError.validation(MigrationGate.WRITE_PROTECTED + " Table: " + table.name()));
+        }
     }
 
     /** The admission control for the table's reads and writes. */

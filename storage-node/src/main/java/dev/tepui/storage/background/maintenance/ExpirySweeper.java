@@ -115,6 +115,7 @@ public final class ExpirySweeper {
         List<Table> tables = new ArrayList<>(catalogue.tables().values().stream()
                 .filter(table ->
                         table.timeToLive().desiredAttribute() != null && table.status() != Table.Status.DELETING)
+                .filter(table -> !table.isWriteProtected())
                 .toList());
         List<Integer> led = IntStream.range(0, parts.groups().count())
                 .filter(parts.leads())

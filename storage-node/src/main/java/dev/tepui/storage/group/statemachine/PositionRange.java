@@ -82,6 +82,14 @@ record PositionRange(int from, int to, KeyCodec.Range positions) {
                 });
                 yield places;
             }
+            case Command.MigrateItems(var table, var epoch, var items, var indexes) -> {
+                List<PositionRange> places = new ArrayList<>();
+                items.forEach(item -> {
+                    places.add(at(table, new KeyCodec.Key(item.hash(), item.key()).position()));
+                    addEntries(places, item.hash(), indexes);
+                });
+                yield places;
+            }
             case Command.ChangeIndex(var index, var source, var upTo, var changes) ->
                 changes.stream()
                         .map(change -> at(index, new KeyCodec.Key(change.hash(), change.key()).position()))

@@ -1,9 +1,12 @@
 package dev.tepui.storage.group.statemachine;
 
+import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords;
+import dev.tepui.storage.group.statemachine.catalogue.MigrationTransition;
 import dev.tepui.storage.group.statemachine.item.ChangeTransition;
 import dev.tepui.storage.group.statemachine.item.ExpiryTransition;
 import dev.tepui.storage.group.statemachine.item.ItemLocks;
 import dev.tepui.storage.group.statemachine.item.ItemTransition;
+import dev.tepui.storage.group.statemachine.item.MigratedItemsTransition;
 import dev.tepui.storage.group.statemachine.item.VersionReads;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -44,6 +47,7 @@ final class ReadHandler {
     private final TransactionTransition transactions;
     private final RecentWrites recentWrites;
     private final VersionReads versions;
+    private final MigratedItemsTransition migrated;
     private final GroupVectors vectors;
     private final AttemptedTokens triedTokens = new AttemptedTokens();
 
@@ -55,8 +59,9 @@ final class ReadHandler {
         this.locks = new ItemLocks(shard.group());
         this.changeLog = new ChangeTransition(ownership);
         this.expiries = new ExpiryTransition(shard);
-        this.transactions =
-                new TransactionTransition(ownership, new ItemTransition(shard, changeLog, expiries, locks), locks);
+        ItemTransition items = new ItemTransition(shard, changeLog, expiries, locks);
+        this.transactions = new TransactionTransition(ownership, items, locks);
+        this.migrated = new MigratedItemsTransition(shard, items, changeLog, locks);
         this.hashes = shard.places();
         this.versions = new VersionReads(shard, hashes, locks);
     }
@@ -72,6 +77,7 @@ final class ReadHandler {
             case Read.GetStamps stamps -> true;
             case Read.GetPlacesWithDigests places -> true;
             case Read.GetDigests digests -> true;
+            case Read.GetMigrationState state -> true;
             default -> false;
         };
     }
@@ -132,6 +138,9 @@ final class ReadHandler {
             case Read.GetDigests wanted -> versions.digests(wanted, view);
             case Read.GetPlaces wanted -> unlessMoved(wanted.after(), () -> versions.places(wanted, view));
             case Read.GetPlacesWithDigests wanted -> unlessMoved(wanted.after(), () -> versions.places(wanted, view));
+            case Read.GetMigrationState wanted -> migrated.state(wanted, view);
+            case Read.GetMigrationCheckpoint wanted ->
+                new MigrationTransition(new CatalogueRecords(shard.group())).checkpoint(wanted, view::get);
             case Read.GetInventory() -> Inventory.of(ownership, view);
             case Read.GetStatistics(var table) -> {
                 TableStatistics statistics = TableStatistics.of(view, shard.group(), table);

@@ -5,6 +5,7 @@ import dev.tepui.storage.group.statemachine.catalogue.BackupsTransition;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueTransition;
 import dev.tepui.storage.group.statemachine.catalogue.JobsTransition;
+import dev.tepui.storage.group.statemachine.catalogue.MigrationTransition;
 import dev.tepui.storage.group.statemachine.catalogue.PlacementTransition;
 import dev.tepui.storage.group.statemachine.catalogue.ReplicaJoinTransition;
 import dev.tepui.storage.group.statemachine.catalogue.RestoreTransition;
@@ -17,6 +18,7 @@ import dev.tepui.storage.group.statemachine.item.ExpiryTransition;
 import dev.tepui.storage.group.statemachine.item.GlobalIndexTransition;
 import dev.tepui.storage.group.statemachine.item.ItemLocks;
 import dev.tepui.storage.group.statemachine.item.ItemTransition;
+import dev.tepui.storage.group.statemachine.item.MigratedItemsTransition;
 import dev.tepui.storage.group.statemachine.item.RegionsTransition;
 import dev.tepui.storage.group.statemachine.retry.ClientBatch;
 import dev.tepui.storage.group.statemachine.retry.ClientRequests;
@@ -59,6 +61,8 @@ final class Transition {
     private final RestoreTransition restores;
     private final ReplicaJoinTransition joining;
     private final RegionsTransition regions;
+    private final MigratedItemsTransition migrated;
+    private final MigrationTransition migrations;
     private final SplitTransition splitting;
     private final RecoveryTransition recovery;
     private final Supplier<Catalogue> stored;
@@ -90,6 +94,8 @@ final class Transition {
         archiving = new ArchiveTransition(shard, changes, expiries);
         backups = new BackupsTransition(records, new JobsTransition(records, catalogue));
         restores = new RestoreTransition(records, backups.jobs());
+        migrated = new MigratedItemsTransition(shard, items, changes, locks);
+        migrations = new MigrationTransition(records);
         joining = new ReplicaJoinTransition(records);
     }
 
@@ -197,7 +203,9 @@ final class Transition {
             case Command.StageRestore stage when shard.isCatalogue() -> restores.stage(stage, step);
             case Command.AdvanceRestore advance when shard.isCatalogue() -> restores.advance(advance, step);
             case Command.SetReplacedSinks set when shard.isCatalogue() -> restores.setSinks(set, step);
-            case Command.CaptureTable capture when !shard.isCatalogue() -> changes.capture(capture, step);
+            case Command.CaptureTable capture when !shard.isCatalogue() -> migrated.capture(capture, step);
+            case Command.OfMigratedItems ofItems when migrated.owns(ofItems) -> migrated.apply(ofItems, step);
+            case Command.OfMigrationState ofState when shard.isCatalogue() -> migrations.apply(ofState, step);
             case Command.TrimChanges trim when !shard.isCatalogue() -> changes.trim(trim, step);
             case Command.PassChanges pass when !shard.isCatalogue() -> changes.pass(pass, step);
             case Command.NoteFailure note when !shard.isCatalogue() -> changes.recordFailure(note, step);

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableSink;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -174,7 +175,8 @@ public record Catalogue(
                 .flatMap(predecessor -> Generations.sinks(predecessor).stream())
                 .map(StreamSink::name)
                 .collect(Collectors.toSet());
-        return table.withSinks(Generations.sinks(table).stream()
+        return table.withSinks(table.consumers().capturedSinks().stream()
+                .map(TableSink::sink)
                 .filter(sink -> !behind.contains(sink.name()))
                 .toList());
     }

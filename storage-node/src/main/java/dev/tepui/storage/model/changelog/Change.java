@@ -77,7 +77,9 @@ public record Change(
          */
         BACKFILL,
         /** A write replicated from another region. */
-        REPLICATION
+        REPLICATION,
+        /** A write of a live migration, from its source table. From pool version 12. */
+        MIGRATION
     }
 
     /**

@@ -3,14 +3,19 @@ package dev.tepui.storage.model.command;
 import dev.tepui.storage.model.encoding.AttributeListCodec;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
+import dev.tepui.storage.model.encoding.MigrationCodec;
 import dev.tepui.storage.model.encoding.ScalingCodec;
 import dev.tepui.storage.model.encoding.TableCodec;
+import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import java.util.Arrays;
 
 /** Encodes and decodes the commands for the catalogue's tables. {@link CommandCodec} describes the format. */
 final class CatalogueCommandCodec {
+    /** Prefix of a declaration that specifies its migration, which follows. No definition begins with this byte. */
+    private static final int WITH_MIGRATION = 130;
+
     private CatalogueCommandCodec() {}
 
     static void put(BinaryWriter out, Command.OfCatalogue command) {
@@ -92,17 +97,26 @@ final class CatalogueCommandCodec {
     }
 
     static void putDeclaration(BinaryWriter out, Command.DeclareTable declare) {
+        if (declare.migration() != null) {
+            MigrationCodec.put(out.putByte(WITH_MIGRATION), declare.migration());
+        }
         TableCodec.putDefinition(out, declare.definition());
         TableCodec.putSinks(out, declare.sinks());
         out.putOptionalString(declare.resource()).putString(declare.id()).putLong(declare.nowMillis());
     }
 
     static Command.DeclareTable getDeclaration(BinaryReader in) {
+        MigrationChange migration = null;
+        if (in.peekByte() == WITH_MIGRATION) {
+            in.getByte();
+            migration = MigrationCodec.getChange(in);
+        }
         return new Command.DeclareTable(
                 TableCodec.getDefinition(in),
                 TableCodec.getSinks(in),
                 in.getOptionalString(),
                 in.getString(),
-                in.getLong());
+                in.getLong(),
+                migration);
     }
 }

@@ -1,6 +1,7 @@
 package dev.tepui.storage.model.command;
 
 import dev.tepui.storage.model.catalogue.AttributeList;
+import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.table.StreamSink;
@@ -18,9 +19,22 @@ public sealed interface CatalogueCommands permits Command {
      * {@code id} is that of the existing table, the resource adopts the table, regardless of its previous owner.
      *
      * @param sinks the desired sinks, or null to leave them unchanged
+     * @param migration the desired migration, or null to leave it unchanged; from pool version 12
      */
-    record DeclareTable(TableDefinition definition, List<StreamSink> sinks, String resource, String id, long nowMillis)
+    record DeclareTable(
+            TableDefinition definition,
+            List<StreamSink> sinks,
+            String resource,
+            String id,
+            long nowMillis,
+            MigrationChange migration)
             implements OfCatalogue {
+
+        /** A declaration that leaves the migration unchanged. */
+        public DeclareTable(
+                TableDefinition definition, List<StreamSink> sinks, String resource, String id, long nowMillis) {
+            this(definition, sinks, resource, id, nowMillis, null);
+        }
         /** A declaration that leaves the sinks unchanged. */
         public DeclareTable(TableDefinition definition, String resource, String id, long nowMillis) {
             this(definition, null, resource, id, nowMillis);

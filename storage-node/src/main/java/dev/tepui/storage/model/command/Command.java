@@ -1,5 +1,7 @@
 package dev.tepui.storage.model.command;
 
+import dev.tepui.storage.model.migration.Migration;
+import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.pool.GroupLayout;
 
 /**
@@ -22,7 +24,8 @@ public sealed interface Command
                 ArchiveCommands,
                 BackupCommands,
                 RestoreCommands,
-                RegionCommands
+                RegionCommands,
+                MigrationCommands
         permits ItemCommands.OfItem,
                 ItemCommands.WriteItems,
                 ItemCommands.BulkPutItems,
@@ -37,9 +40,16 @@ public sealed interface Command
                 BackupCommands.OfBackups,
                 RestoreCommands.OfRestore,
                 RegionCommands.OfRegions,
-                RegionCommands.OfJoining {
+                RegionCommands.OfJoining,
+                MigrationCommands.OfMigration {
     /** Prepares a report about all groups of a layout for the catalogue, wrapping it if necessary. */
     static Command ofAll(GroupLayout layout, Command command) {
         return layout.splits().isEmpty() ? command : new OfAllGroups(layout.count(), command);
+    }
+
+    /** Adds the gate of a table's migration, if it has one, to the command that informs groups of its consumers. */
+    static Command gated(CaptureTable capture, Migration migrationOrNull) {
+        MigrationGate gate = migrationOrNull == null ? null : migrationOrNull.gate();
+        return gate == null ? capture : new GateTable(capture, gate, migrationOrNull.recovering());
     }
 }

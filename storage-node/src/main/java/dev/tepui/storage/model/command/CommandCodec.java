@@ -54,6 +54,7 @@ public final class CommandCodec {
             case Command.OfBackups ofBackups -> BackupsCodec.put(out, ofBackups);
             case Command.OfJoining ofJoining -> ReplicaJoinCodec.put(out, ofJoining);
             case Command.OfRegions ofRegions -> RegionsCodec.put(out, ofRegions);
+            case Command.OfMigration ofMigration -> MigrationCommandCodec.put(out, ofMigration);
             case Command.OfChangeLog ofChangeLog -> ChangeLogCommandCodec.put(out, ofChangeLog);
             case Command.OfExpiry ofExpiry -> ExpiryCommandCodec.put(out, ofExpiry);
             case Command.OfCatalogue ofCatalogue -> CatalogueCommandCodec.put(out, ofCatalogue);
@@ -108,6 +109,8 @@ public final class CommandCodec {
                     CLAIM_BULK_PART,
                     CHECKPOINT_BULK_PART,
                     STOP_BULK_PUT -> BulkCommandCodec.get(kind, in);
+            case GATE_TABLE, MIGRATE_ITEMS, ADVANCE_MIGRATION, CHECKPOINT_MIGRATION ->
+                MigrationCommandCodec.get(kind, in);
             case BEGIN_STAMPS, REPLACE_REPLICAS -> ReplicaJoinCodec.get(kind, in);
             case REPLICATE_ITEMS, REPLICATE_ITEMS_WITH_ORIGIN, REPEAT_ITEMS, FORGET_STAMPS, RESEND ->
                 RegionsCodec.get(kind, in);
@@ -195,6 +198,7 @@ public final class CommandCodec {
             case Command.PrepareTransaction(var transaction, var actions) -> payloadBytes(actions);
             case Command.CommitTransaction(var transaction, var actions, var afterMillis) -> payloadBytes(actions);
             case Command.ReplicateItems replicate -> RegionsCodec.payloadBytes(replicate);
+            case Command.MigrateItems migrate -> MigrationCommandCodec.payloadBytes(migrate);
             default -> 128;
         };
     }

@@ -154,4 +154,17 @@ public sealed interface Read {
 
     /** Reads a table's archiving progress. */
     record GetArchives(int table) implements Read {}
+
+    /** A read for a live migration. From pool version 12. */
+    sealed interface OfMigration extends Read {}
+
+    /** Reads a migration's checkpoint from the catalogue's group, with or without the runner's position. */
+    record GetMigrationCheckpoint(int table, boolean withPosition) implements OfMigration {}
+
+    /**
+     * Reads what a data group knows about a migrating table.
+     *
+     * @param capture the capture whose delivery is reported, or null
+     */
+    record GetMigrationState(int table, String capture) implements OfMigration {}
 }

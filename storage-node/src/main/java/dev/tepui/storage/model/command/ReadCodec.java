@@ -5,6 +5,7 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.ExpiryCodec;
+import dev.tepui.storage.model.encoding.MigrationCodec;
 import dev.tepui.storage.model.item.Bytes;
 
 /**
@@ -81,6 +82,7 @@ public final class ReadCodec {
                         .putVarint(maxBytes);
             case Read.GetDigests(var table, var places) ->
                 CommandCodec.putAll(ReadKind.GET_DIGESTS.put(out).putInt(table), places);
+            case Read.OfMigration ofMigration -> MigrationCommandCodec.put(out, ofMigration);
             case Read.SearchVectors search -> SearchCodec.put(ReadKind.SEARCH_VECTORS.put(out), search);
             case Read.GetStamps(var table, var places) ->
                 CommandCodec.putAll(ReadKind.GET_STAMPS.put(out).putInt(table), places);
@@ -119,6 +121,8 @@ public final class ReadCodec {
                 new Read.GetPlacesWithDigests(
                         in.getInt(), new Bytes(in.getBytes()), CommandCodec.getCount(in), CommandCodec.getCount(in));
             case GET_DIGESTS -> new Read.GetDigests(in.getInt(), CommandCodec.getAll(in));
+            case GET_MIGRATION_CHECKPOINT -> new Read.GetMigrationCheckpoint(in.getInt(), in.getBoolean());
+            case GET_MIGRATION_STATE -> new Read.GetMigrationState(in.getInt(), in.getOptionalString());
             case SEARCH_VECTORS -> SearchCodec.getSearch(in);
         };
         in.expectEnd();
@@ -204,6 +208,9 @@ public final class ReadCodec {
             case ReadReply.PlacesAre places -> RegionsCodec.putPlaces(out, places);
             case ReadReply.StampsAre stamps -> RegionsCodec.put(ReadReplyKind.STAMPS_ARE.put(out), stamps);
             case ReadReply.VectorsAre found -> SearchCodec.put(ReadReplyKind.VECTORS_ARE.put(out), found);
+            case ReadReply.MigrationCheckpointIs(var checkpoint) ->
+                MigrationCodec.put(ReadReplyKind.MIGRATION_CHECKPOINT_IS.put(out), checkpoint);
+            case ReadReply.MigrationStateIs state -> MigrationCommandCodec.put(out, state);
             case ReadReply.VectorsDoNotFit() -> ReadReplyKind.VECTORS_DO_NOT_FIT.put(out);
         }
         return out.toByteArray();
@@ -244,6 +251,8 @@ public final class ReadCodec {
             case STAMPS_ARE -> RegionsCodec.getStamps(in);
             case VECTORS_ARE -> SearchCodec.getFound(in);
             case VECTORS_DO_NOT_FIT -> new ReadReply.VectorsDoNotFit();
+            case MIGRATION_CHECKPOINT_IS -> new ReadReply.MigrationCheckpointIs(MigrationCodec.getCheckpoint(in));
+            case MIGRATION_STATE_IS -> MigrationCommandCodec.getState(in);
             case MOVED -> new ReadReply.Moved(in.getInt());
         };
         in.expectEnd();

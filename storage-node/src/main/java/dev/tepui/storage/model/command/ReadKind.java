@@ -32,7 +32,9 @@ enum ReadKind {
     GET_VERSIONS(90),
     GET_PLACES(91),
     GET_STAMPS(92),
-    SEARCH_VECTORS(110);
+    SEARCH_VECTORS(110),
+    GET_MIGRATION_CHECKPOINT(130),
+    GET_MIGRATION_STATE(131);
 
     private static final CodeTable<ReadKind> CODES = CodeTable.of(ReadKind.class, kind -> kind.code);
 

@@ -5,6 +5,8 @@ import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.migration.MigrationCheckpoint;
+import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.region.RegionalItem;
@@ -224,4 +226,17 @@ public sealed interface ReadReply {
                     .orElse(null);
         }
     }
+
+    /** The last checkpoint of a migration. */
+    record MigrationCheckpointIs(MigrationCheckpoint checkpoint) implements ReadReply {}
+
+    /**
+     * A group's part of a migrating table.
+     *
+     * @param gate null if the group has none
+     * @param hasLocks whether a prepared transaction may still change items
+     * @param isDelivered whether the requested capture exists and has no undelivered change
+     */
+    record MigrationStateIs(MigrationGate gate, boolean hasItems, boolean hasLocks, boolean isDelivered)
+            implements ReadReply {}
 }

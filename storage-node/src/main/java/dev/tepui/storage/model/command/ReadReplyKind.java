@@ -37,7 +37,9 @@ enum ReadReplyKind {
     PLACES_ARE(91),
     STAMPS_ARE(92),
     VECTORS_ARE(110),
-    VECTORS_DO_NOT_FIT(111);
+    VECTORS_DO_NOT_FIT(111),
+    MIGRATION_CHECKPOINT_IS(130),
+    MIGRATION_STATE_IS(131);
 
     private static final CodeTable<ReadReplyKind> CODES = CodeTable.of(ReadReplyKind.class, kind -> kind.code);
 

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.encoding;
 
+import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.table.CapacityHistory;
 import dev.tepui.storage.model.table.Consumers;
 import dev.tepui.storage.model.table.ContinuousBackups;
@@ -51,10 +52,16 @@ public final class TableCodec {
      */
     private static final int GENERATION = 74;
 
+    /** The outermost prefix for a table with a live migration. The migration follows, then the table. */
+    private static final int MIGRATION = 130;
+
     private TableCodec() {}
 
     /** Appends a table. */
     public static void put(BinaryWriter out, Table table) {
+        if (table.migration() != null) {
+            MigrationCodec.put(out.putByte(MIGRATION), table.migration());
+        }
         if (!table.generation().equals(Generation.FIRST)) {
             GenerationCodec.put(out.putByte(GENERATION), table.generation());
         }
@@ -115,6 +122,15 @@ public final class TableCodec {
 
     /** Reads a table. */
     public static Table get(BinaryReader in) {
+        if (in.peekByte() != MIGRATION) {
+            return getWithoutMigration(in);
+        }
+        in.getByte();
+        Migration migration = MigrationCodec.get(in);
+        return getWithoutMigration(in).withStored(migration);
+    }
+
+    private static Table getWithoutMigration(BinaryReader in) {
         if (in.peekByte() != GENERATION) {
             return getWithoutGeneration(in);
         }

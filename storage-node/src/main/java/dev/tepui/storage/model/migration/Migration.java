@@ -4,6 +4,7 @@ import dev.tepui.storage.model.migration.MigrationGate.Writer;
 import dev.tepui.storage.model.migration.MigrationProgress.Phase;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
+import java.util.Objects;
 
 /**
  * The state of a table's live migration in the catalogue. It changes rarely; see {@link MigrationCheckpoint} for the
@@ -94,15 +95,22 @@ public record Migration(
         return isCaptured ? "migration " + cutover.version() : null;
     }
 
-    /** The gate that groups must have; null once the migration is ending. */
+    /**
+     * The gate that groups must have; null once the migration is ending. While it is {@link #recovering}, this is only
+     * for groups that have none.
+     */
     public MigrationGate gate() {
+        if (recovering) {
+            return new MigrationGate(Writer.NONE, 0, versionsNumber, 0);
+        }
         Writer writer = switch (stage) {
             case INBOUND -> Writer.MIGRATION;
             case OPEN -> Writer.APPLICATION;
             case CHECKING, ROLLING_BACK, HALTED -> Writer.NONE;
             case ENDING -> null;
         };
-        return writer == null ? null : new MigrationGate(writer, epoch, versionsNumber, cutover.version());
+        long accepted = writer == Writer.MIGRATION ? epoch : 0;
+        return writer == null ? null : new MigrationGate(writer, accepted, versionsNumber, cutover.version());
     }
 
     /** The phase for the status. The table is {@code CutOver} only when every group accepts writes. */
@@ -113,17 +121,18 @@ public record Migration(
                 progress.phase() == Phase.CUT_OVER || progress.phase() == Phase.ROLLING_BACK
                         ? Phase.FOLLOWING
                         : progress.phase();
-            case OPEN, ENDING -> settled ? Phase.CUT_OVER : Phase.DRAINING;
+            case OPEN -> settled ? Phase.CUT_OVER : Phase.DRAINING;
+            case ENDING -> cutover.equals(Cutover.NONE) ? Phase.STARTING : Phase.CUT_OVER;
             case ROLLING_BACK -> Phase.ROLLING_BACK;
         };
     }
 
     /** The problem for the status, or null. */
     public Problem problem(MigrationProgress progress) {
-        if (stage == Stage.HALTED) {
-            return HALTED;
+        if (withdrawn) {
+            return WITHDRAWN;
         }
-        return withdrawn ? WITHDRAWN : stage == Stage.ENDING ? null : progress.problem();
+        return stage == Stage.HALTED ? HALTED : stage == Stage.ENDING ? null : progress.problem();
     }
 
     /** Returns why the declaration cannot change to {@code wanted}, or null if it can. */
@@ -155,16 +164,15 @@ public record Migration(
 
     /** Returns the migration after the user has removed it. Only a complete table is opened without a decision. */
     public Migration removed() {
-        boolean ends = stage != Stage.INBOUND && stage != Stage.ROLLING_BACK && !recovering;
-        return ends
-                ? in(Stage.ENDING)
-                : new Migration(spec, stage, epoch, versionsNumber, since, cutover, true, recovering, settled);
+        if (stage == Stage.INBOUND || stage == Stage.ROLLING_BACK) {
+            return new Migration(spec, stage, epoch, versionsNumber, since, cutover, true, recovering, settled);
+        }
+        return withdrawn || recovering ? this : in(Stage.ENDING);
     }
 
-    /** Returns the migration with a new runner. Only one that writes items must wait for the groups. */
+    /** Returns the migration with a new runner. */
     public Migration claimed() {
-        boolean isKnown = settled && stage != Stage.INBOUND;
-        return new Migration(spec, stage, epoch + 1, versionsNumber, since, cutover, withdrawn, recovering, isKnown);
+        return new Migration(spec, stage, epoch + 1, versionsNumber, since, cutover, withdrawn, recovering, settled);
     }
 
     /** Returns the migration after a cutover. */
@@ -183,7 +191,7 @@ public record Migration(
     /** Returns the migration after a forced recovery, with an epoch above all that may have been lost. */
     public Migration recovered(long firstEpoch) {
         return new Migration(
-                spec, stage, firstEpoch, versionsNumber, since, cutover, withdrawn, stage != Stage.ENDING, settled);
+                spec, stage, firstEpoch, versionsNumber, since, cutover, withdrawn, stage != Stage.ENDING, false);
     }
 
     /**
@@ -204,7 +212,15 @@ public record Migration(
     /** Returns the migration after the inspection that follows a forced recovery. */
     public Migration inspected(boolean agrees) {
         Stage next = agrees ? stage : Stage.HALTED;
-        return new Migration(spec, next, epoch, versionsNumber, since, cutover, false, false, false);
+        return new Migration(spec, next, epoch, versionsNumber, since, cutover, withdrawn, false, false);
+    }
+
+    /** Whether groups must be informed because the migration was {@code beforeOrNull} until now. */
+    public boolean needsPropagationAfter(Migration beforeOrNull) {
+        return beforeOrNull == null
+                || recovering != beforeOrNull.recovering
+                || !Objects.equals(gate(), beforeOrNull.gate())
+                || !Objects.equals(reverseCapture(), beforeOrNull.reverseCapture());
     }
 
     /** Returns the migration with or without the confirmation of all groups. */

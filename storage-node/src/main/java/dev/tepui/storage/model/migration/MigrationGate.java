@@ -3,7 +3,7 @@ package dev.tepui.storage.model.migration;
 /**
  * What a data group knows about the migration of a table: who may write to it.
  *
- * @param epoch the only epoch whose migration writes are accepted
+ * @param epoch the only epoch whose migration writes are accepted; 0 unless the migration is the writer
  * @param versionsNumber the table number under which the {@link MigrationVersion}s of the items are stored
  * @param cutover see {@link Migration.Cutover#version}
  */

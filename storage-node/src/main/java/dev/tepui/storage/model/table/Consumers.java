@@ -1,5 +1,8 @@
 package dev.tepui.storage.model.table;
 
+import dev.tepui.storage.model.changelog.Capture;
+import dev.tepui.storage.model.changelog.Images;
+import dev.tepui.storage.model.migration.Migration;
 import java.util.List;
 import java.util.Set;
 
@@ -8,6 +11,7 @@ import java.util.Set;
  * <em>settled</em> once every group has been informed of the current set. Immutable. Pure.
  *
  * @param version a counter that increases whenever a consumer is added or removed
+ * @param migration the live migration, whose gate reaches the groups together with the captures; null if there is none
  */
 public record Consumers(
         long version,
@@ -15,18 +19,22 @@ public record Consumers(
         GlobalIndexes indexes,
         StreamSinks sinks,
         TableArchives archives,
-        TableReplicas replicas) {
+        TableReplicas replicas,
+        Migration migration) {
     /** No consumers. */
     public static final Consumers NONE = new Consumers(0, Streams.NONE, GlobalIndexes.NONE, StreamSinks.NONE);
 
     /** Creates the consumers of a table without archives and replica regions. */
     public Consumers(long version, Streams streams, GlobalIndexes indexes, StreamSinks sinks) {
-        this(version, streams, indexes, sinks, TableArchives.NONE, TableReplicas.NONE);
+        this(version, streams, indexes, sinks, TableArchives.NONE, TableReplicas.NONE, null);
     }
 
     /** Whether all groups know the current consumers. */
     public boolean areSettled() {
-        return areClientChangesSettled() && archives.areSettled() && replicas.isSettled();
+        return areClientChangesSettled()
+                && archives.areSettled()
+                && replicas.isSettled()
+                && (migration == null || migration.settled());
     }
 
     /** Whether streams, indexes and sinks are settled, so that clients see no table update in progress. */
@@ -49,23 +57,25 @@ public record Consumers(
         Streams streamsAfter = streams.withDesired(definition.streamViewType(), nowMillis);
         GlobalIndexes indexesAfter = indexes.withDesired(definition.placedIndexes(), nextNumber);
         boolean same = streamsAfter.equals(streams) && indexes.matchDesired(definition.placedIndexes());
-        return new Consumers(same ? version : version + 1, streamsAfter, indexesAfter, sinks, archives, replicas);
+        return new Consumers(
+                same ? version : version + 1, streamsAfter, indexesAfter, sinks, archives, replicas, migration);
     }
 
     /** Returns the consumers with exactly these sinks. An existing sink continues from its current position. */
     Consumers withDesiredSinks(List<StreamSink> wanted) {
         StreamSinks after = sinks.withDesired(wanted, version + 1);
-        return new Consumers(after.areSettled() ? version : version + 1, streams, indexes, after, archives, replicas);
+        return new Consumers(
+                after.areSettled() ? version : version + 1, streams, indexes, after, archives, replicas, migration);
     }
 
     /** Returns the consumers with an additional archive. */
     Consumers archivedAs(String archive) {
-        return new Consumers(version + 1, streams, indexes, sinks, archives.with(archive), replicas);
+        return new Consumers(version + 1, streams, indexes, sinks, archives.with(archive), replicas, migration);
     }
 
     /** Returns the consumers with an archive being stopped. */
     Consumers notArchivedAs(String archive) {
-        return new Consumers(version + 1, streams, indexes, sinks, archives.without(archive), replicas);
+        return new Consumers(version + 1, streams, indexes, sinks, archives.without(archive), replicas, migration);
     }
 
     /** Returns the consumers after all groups have been informed of {@code settledVersion}. */
@@ -77,18 +87,19 @@ public record Consumers(
                         indexes.settled(),
                         sinks.settled(),
                         archives.settled(),
-                        replicas.settled(true))
+                        replicas.settled(true),
+                        migration == null ? null : migration.settled(true))
                 : this;
     }
 
     /** Returns the consumers without the given streams, which have no readable records left. */
     Consumers withoutStreams(Set<String> labels) {
-        return new Consumers(version, streams.without(labels), indexes, sinks, archives, replicas);
+        return new Consumers(version, streams.without(labels), indexes, sinks, archives, replicas, migration);
     }
 
     /** Returns the consumers after an index has been backfilled or dropped. */
     Consumers withIndexFinished(int number) {
-        return new Consumers(version, streams, indexes.finished(number), sinks, archives, replicas);
+        return new Consumers(version, streams, indexes.finished(number), sinks, archives, replicas, migration);
     }
 
     /** Returns the consumers with an updated state of the replica regions. */
@@ -100,6 +111,43 @@ public record Consumers(
                 indexes,
                 sinks,
                 archives,
-                changed.settled(!news && replicas.isSettled()));
+                changed.settled(!news && replicas.isSettled()),
+                migration);
+    }
+
+    /** Returns the consumers with another state of the migration. Groups have no gate by the time it becomes null. */
+    Consumers withMigration(Migration changedOrNull) {
+        boolean news = changedOrNull != null && changedOrNull.needsPropagationAfter(migration);
+        return new Consumers(
+                news ? version + 1 : version,
+                streams,
+                indexes,
+                new StreamSinks(sinks.all().stream()
+                        .map(sink -> startedBy(changedOrNull, sink))
+                        .toList()),
+                archives,
+                replicas,
+                changedOrNull == null ? null : changedOrNull.settled(!news && migration.settled()));
+    }
+
+    /** A deferred sink starts under a new capture name, because a forced recovery may have closed the former one. */
+    private TableSink startedBy(Migration changedOrNull, TableSink sink) {
+        boolean starts = isDeferred(sink) && changedOrNull != null && !changedOrNull.defersSink(sink.since());
+        return starts ? new TableSink(sink.sink(), version + 1, sink.status()) : sink;
+    }
+
+    private boolean isDeferred(TableSink sink) {
+        return migration != null && migration.defersSink(sink.since());
+    }
+
+    /** The sinks for which groups keep changes. The others wait for the cutover of a migration. */
+    public List<TableSink> capturedSinks() {
+        return sinks.wanted().stream().filter(sink -> !isDeferred(sink)).toList();
+    }
+
+    /** The capture for the reverse replication of a migration, if there is one. */
+    public List<Capture.Spec> migrationCaptures() {
+        String name = migration == null ? null : migration.reverseCapture();
+        return name == null ? List.of() : List.of(new Capture.Spec(name, new Images(false, true), Capture.Use.DELIVER));
     }
 }

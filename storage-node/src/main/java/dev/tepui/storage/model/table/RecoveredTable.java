@@ -26,7 +26,8 @@ public final class RecoveredTable {
                 isSealed ? before.indexes() : renumbered(before.indexes(), nextNumber),
                 before.sinks(),
                 before.archives(),
-                before.replicas().settled(false));
+                before.replicas().settled(false),
+                before.migration() == null ? null : before.migration().recovered(version));
         TimeToLive expiry = table.timeToLive();
         TimeToLive.Status status = expiry.desiredAttribute() == null ? expiry.status() : TimeToLive.Status.ENABLING;
         return new Table(

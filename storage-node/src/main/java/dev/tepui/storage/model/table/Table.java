@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.table;
 
+import dev.tepui.storage.model.migration.Migration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -220,7 +221,8 @@ public record Table(
                 consumers.indexes(),
                 consumers.sinks(),
                 archives,
-                consumers.replicas());
+                consumers.replicas(),
+                migration());
         return new Table(
                 number,
                 id,
@@ -284,7 +286,8 @@ public record Table(
                         consumers.indexes(),
                         consumers.sinks(),
                         consumers.archives(),
-                        consumers.replicas());
+                        consumers.replicas(),
+                        migration());
         return with(Status.LOADING).with(known);
     }
 
@@ -325,8 +328,36 @@ public record Table(
                 consumers.indexes(),
                 consumers.sinks(),
                 consumers.archives(),
-                replicas);
+                replicas,
+                migration());
         return withStoredConsumers(known);
+    }
+
+    /** Returns a copy with the migration that the catalogue has stored. */
+    public Table withStored(Migration migration) {
+        return withStoredConsumers(new Consumers(
+                consumers.version(),
+                consumers.streams(),
+                consumers.indexes(),
+                consumers.sinks(),
+                consumers.archives(),
+                consumers.replicas(),
+                migration));
+    }
+
+    /** Returns a copy with another state of its migration, or without one. */
+    public Table withMigration(Migration changedOrNull) {
+        return with(consumers.withMigration(changedOrNull));
+    }
+
+    /** The table's live migration, or null. */
+    public Migration migration() {
+        return consumers.migration();
+    }
+
+    /** Whether a migration rejects client writes and pauses expiry. */
+    public boolean isWriteProtected() {
+        return migration() != null && migration().isWriteProtected();
     }
 
     private Table withStoredConsumers(Consumers known) {
@@ -353,7 +384,8 @@ public record Table(
                         .toList()),
                 consumers.sinks(),
                 consumers.archives(),
-                consumers.replicas());
+                consumers.replicas(),
+                migration());
         return withStoredConsumers(known);
     }
 

@@ -122,7 +122,7 @@ public final class TableAdmin {
 
     private CompletionStage<AdminResponse> put(
             TableDefinition definition, AdminJson.PutTable body, String rejectionOrNull) {
-        Tables scaled = tables.scaledAs(body.scaling());
+        Tables scaled = tables.scaledAs(body.scaling()).migratedAs(body.migration());
         CompletionStage<Reply> declared = body.takes() == null
                 ? declare(scaled, definition, body)
                 : scaled.takeOver(definition, body.sinks(), body.resource(), body.takes());

@@ -38,7 +38,7 @@ public final class TableDeclaration {
     /** Creates the table, or adopts and updates the existing one. Replies like {@link Tables#declare}. */
     public CompletionStage<Reply> applyTo(Tables tables) {
         Table present = tables.current().get(definition.name());
-        Tables scaled = tables.scaledAs(body.scaling());
+        Tables scaled = tables.scaledAs(body.scaling()).migratedAs(body.migration());
         return present == null
                 ? scaled.declare(definition, body.sinks(), body.resource())
                 : scaled.takeOver(definition, body.sinks(), body.resource(), present.id());

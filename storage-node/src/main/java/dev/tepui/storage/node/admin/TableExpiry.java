@@ -28,7 +28,8 @@ record TableExpiry(long deletedItems, long lastSweepSeconds, long lagSeconds) {
         if (table.timeToLive().version() == 0 || table.status() == Table.Status.DELETING) {
             return all;
         }
-        long nowSeconds = poolMillis.orElse(0) / 1_000;
+        // No item is overdue while a migration pauses expiry.
+        long nowSeconds = table.isWriteProtected() ? 0 : poolMillis.orElse(0) / 1_000;
         for (int group = 0; group < groups.count(); group++) {
             CompletionStage<TableExpiry> one = groups.read(
                             group, new Read.GetExpired(table.number(), 0, nowSeconds, 0), false)

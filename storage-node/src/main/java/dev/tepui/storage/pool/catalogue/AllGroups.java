@@ -3,8 +3,10 @@ package dev.tepui.storage.pool.catalogue;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
+import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,7 @@ public record AllGroups(Groups groups, GroupLayout layout) {
     }
 
     /** Completes when every group has applied the command or has replied that the table no longer exists. */
-    CompletionStage<Void> apply(Command command) {
+    public CompletionStage<Void> apply(Command command) {
         List<CompletableFuture<Reply>> replies = new ArrayList<>();
         for (int group = 0; group < layout.count(); group++) {
             replies.add(groups.write(group, command).toCompletableFuture());
@@ -39,6 +41,20 @@ public record AllGroups(Groups groups, GroupLayout layout) {
                 .toArray(CompletableFuture[]::new));
     }
 
+    /** Reads each group's part of a migrating table consistently. Groups that have dropped the table are omitted. */
+    public CompletionStage<List<ReadReply.MigrationStateIs>> migrationStates(Table table, String captureOrNull) {
+        Read read = new Read.GetMigrationState(table.number(), captureOrNull);
+        List<CompletableFuture<ReadReply>> replies = IntStream.range(0, layout.count())
+                .mapToObj(group -> groups.read(group, read, true).toCompletableFuture())
+                .toList();
+        return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+                .thenApply(all -> replies.stream()
+                        .map(CompletableFuture::join)
+                        .filter(reply -> !(reply instanceof ReadReply.NoSuchTable))
+                        .map(ReadReply.MigrationStateIs.class::cast)
+                        .toList());
+    }
+
     private static void check(Command command, Reply reply) {
         if (!(reply instanceof Reply.Done) && !(reply instanceof Reply.NoSuchTable)) {
             throw new IllegalStateException("a group returned an unexpected reply to "
@@ -50,7 +66,7 @@ public record AllGroups(Groups groups, GroupLayout layout) {
      * Reports the groups' common result to the catalogue. Completes with false if the set of groups has changed or may
      * have.
      */
-    CompletionStage<Boolean> report(Command command) {
+    public CompletionStage<Boolean> report(Command command) {
         return groups.write(Replica.CATALOGUE, Command.ofAll(layout, command))
                 .thenApply(reply -> !(reply instanceof Reply.Rejected(var kind, var message))
                         || kind != Reply.Rejected.Kind.RESOURCE_IN_USE);

@@ -79,11 +79,13 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
     public CompletionStage<Boolean> take(Table table) {
         long version = table.consumers().version();
         AllGroups all = new AllGroups(groups);
-        return all.apply(new Command.CaptureTable(
-                        table.number(),
-                        version,
-                        requestedCaptures(table),
-                        table.consumers().replicas().desiredVersioning()))
+        return all.apply(Command.gated(
+                        new Command.CaptureTable(
+                                table.number(),
+                                version,
+                                requestedCaptures(table),
+                                table.consumers().replicas().desiredVersioning()),
+                        table.migration()))
                 .thenCompose(known -> all.report(new Command.SettleConsumers(table.number(), version)));
     }
 
@@ -101,7 +103,7 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
         Stream<Capture.Spec> indexes = table.consumers().indexes().all().stream()
                 .filter(TableIndex::isWanted)
                 .map(index -> new Capture.Spec(captureOf(index), new Images(true, true), Capture.Use.DELIVER_ALL));
-        Stream<Capture.Spec> sinks = table.consumers().sinks().wanted().stream()
+        Stream<Capture.Spec> sinks = table.consumers().capturedSinks().stream()
                 .map(sink -> new Capture.Spec(
                         captureOf(sink), sink.sink().selection().images(), Capture.Use.DELIVER));
         // No change may be trimmed before it is archived.
@@ -110,7 +112,7 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
         // Items are read when they are sent, so no images are needed. Existing items are sent the same way.
         Stream<Capture.Spec> regions = table.consumers().replicas().joined().stream()
                 .map(replica -> new Capture.Spec(captureOf(replica), Images.NONE, Capture.Use.DELIVER_ALL));
-        return Stream.of(streams, indexes, sinks, archives, regions)
+        return Stream.of(streams, indexes, sinks, archives, regions, table.consumers().migrationCaptures().stream())
                 .flatMap(Function.identity())
                 .toList();
     }

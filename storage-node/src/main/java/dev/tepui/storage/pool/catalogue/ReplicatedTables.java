@@ -5,7 +5,9 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -62,6 +64,9 @@ public final class ReplicatedTables implements Tables {
     /** The autoscaling settings of a declared table; null if unspecified. */
     private final SortedMap<ScalableDimension, Declared> scaling;
 
+    /** The migration of a declared table; null if unspecified. */
+    private final MigrationChange migration;
+
     /** The only table that may be changed or deleted; null for any table of the given name. */
     private final Table pinned;
 
@@ -98,6 +103,7 @@ public final class ReplicatedTables implements Tables {
         this.scaling = null;
         this.vectorMemoryCheck = null;
         this.pinned = null;
+        this.migration = null;
     }
 
     private ReplicatedTables(
@@ -105,7 +111,8 @@ public final class ReplicatedTables implements Tables {
             Attempt attempt,
             SortedMap<ScalableDimension, Declared> scaling,
             VectorMemoryCheck room,
-            Table pinned) {
+            Table pinned,
+            MigrationChange migration) {
         this.groups = tables.groups;
         this.barrier = tables.barrier;
         this.follower = tables.follower;
@@ -115,26 +122,35 @@ public final class ReplicatedTables implements Tables {
         this.scaling = scaling;
         this.vectorMemoryCheck = room;
         this.pinned = pinned;
+        this.migration = migration;
     }
 
     /** Returns a view that rejects new vector indexes that do not fit in memory. */
     public ReplicatedTables withVectorMemoryCheck(VectorMemoryCheck wanted) {
-        return new ReplicatedTables(this, attempt, scaling, wanted, pinned);
+        return new ReplicatedTables(this, attempt, scaling, wanted, pinned, migration);
     }
 
     @Override
     public Tables changedBy(Attempt attemptOrNull) {
-        return new ReplicatedTables(this, attemptOrNull, scaling, vectorMemoryCheck, pinned);
+        return new ReplicatedTables(this, attemptOrNull, scaling, vectorMemoryCheck, pinned, migration);
     }
 
     @Override
     public Tables pinnedTo(Table table) {
-        return new ReplicatedTables(this, attempt, scaling, vectorMemoryCheck, table);
+        return new ReplicatedTables(this, attempt, scaling, vectorMemoryCheck, table, migration);
     }
 
     @Override
     public Tables scaledAs(SortedMap<ScalableDimension, Declared> wanted) {
-        return new ReplicatedTables(this, attempt, wanted, vectorMemoryCheck, pinned);
+        return new ReplicatedTables(this, attempt, wanted, vectorMemoryCheck, pinned, migration);
+    }
+
+    @Override
+    public Tables migratedAs(MigrationChange changeOrNull) {
+        // Before that version there is no migration to remove.
+        boolean isMoot =
+                MigrationChange.REMOVAL.equals(changeOrNull) && current().poolVersion() < PoolVersion.INTEGRATIONS;
+        return new ReplicatedTables(this, attempt, scaling, vectorMemoryCheck, pinned, isMoot ? null : changeOrNull);
     }
 
     @Override
@@ -242,10 +258,32 @@ public final class ReplicatedTables implements Tables {
         Command.DeclareTable declaration = declaration(definition, sinks, resource, id);
         Table present = current().get(definition.name());
         return writeUnless(
-                lackOfRoom(present, definition),
+                lackOfRoom(present, definition)
+                        .thenCompose(rejection -> rejection == null
+                                ? rejectionOfItems(present)
+                                : CompletableFuture.completedFuture(rejection)),
                 scaling == null || current().poolVersion() < PoolVersion.SPLITS
                         ? declaration
                         : new Command.DeclareScaledTable(declaration, targets(declaration)));
+    }
+
+    /** A migration checks this again once the table is closed. Checking first avoids closing a table that is in use. */
+    private CompletionStage<Reply.Rejected> rejectionOfItems(Table presentOrNull) {
+        boolean begins = migration != null
+                && migration.spec() != null
+                && presentOrNull != null
+                && presentOrNull.migration() == null;
+        if (!begins || current().poolVersion() < PoolVersion.INTEGRATIONS) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return new AllGroups(groups)
+                .migrationStates(presentOrNull, null)
+                .thenApply(states -> states.stream().noneMatch(ReadReply.MigrationStateIs::hasItems)
+                        ? null
+                        : new Reply.Rejected(
+                                Reply.Rejected.Kind.VALIDATION,
+                                "A migration can begin only on a new or empty table. Remove spec.migration, or migrate"
+                                        + " to another table: " + presentOrNull.name()));
     }
 
     private List<ScalableTarget> targets(Command.DeclareTable declaration) {
@@ -262,7 +300,8 @@ public final class ReplicatedTables implements Tables {
                 sinks,
                 resource,
                 id,
-                identity.epochMillis().getAsLong());
+                identity.epochMillis().getAsLong(),
+                migration);
     }
 
     /**

@@ -85,6 +85,10 @@ public record TableRemovalStep(Groups groups, Supplier<Catalogue> catalogue, Fin
         if (stamping != null) {
             dropped = dropped.thenCompose(before -> all.apply(new Command.DropTable(stamping.number(), 1)));
         }
+        if (table.migration() != null) {
+            int versions = table.migration().versionsNumber();
+            dropped = dropped.thenCompose(before -> all.apply(new Command.DropTable(versions, 1)));
+        }
         return dropped.thenCompose(gone -> all.report(new Command.RemoveTable(table.number())));
     }
 }

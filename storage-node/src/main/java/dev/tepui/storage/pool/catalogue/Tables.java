@@ -4,6 +4,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.scaling.Quotas;
@@ -81,6 +82,19 @@ public interface Tables {
      * @param wanted all autoscaling targets of the table; null if unspecified
      */
     default Tables scaledAs(SortedMap<ScalableDimension, ScalableTarget.Declared> wanted) {
+        return this;
+    }
+
+    /**
+     * Returns a view whose declaration also begins, changes or removes the table's live migration. Valid for one
+     * declaration.
+     *
+     * @param changeOrNull null if unspecified
+     */
+    default Tables migratedAs(MigrationChange changeOrNull) {
+        if (changeOrNull != null && changeOrNull.spec() != null) {
+            throw new UnsupportedOperationException("these tables cannot be migrated");
+        }
         return this;
     }
 

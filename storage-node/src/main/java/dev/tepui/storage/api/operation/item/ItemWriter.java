@@ -118,6 +118,7 @@ public record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conf
      */
     CompletionStage<Reply> submit(Call call, TableAccess table, Command.OfItem command) {
         call.checkAuthorized();
+        table.checkWritable();
         if (!table.admission().metersWrites()) {
             return write(call, command);
         }
@@ -150,6 +151,7 @@ public record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conf
     CompletionStage<List<Batch.Outcome<Reply>>> submitAll(
             Call call, List<TableAccess> tables, List<Command.OfItem> commands) {
         call.checkAuthorized();
+        tables.forEach(TableAccess::checkWritable);
         if (tables.stream().noneMatch(table -> table.admission().metersWrites())) {
             return writeAll(call, commands);
         }

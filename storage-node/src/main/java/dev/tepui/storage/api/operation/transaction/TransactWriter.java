@@ -84,6 +84,7 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
 
     private CompletionStage<Written> submit(Call call, List<ResolvedAction> placed, RequestedTransaction wanted) {
         List<TableAccess> tablesOf = placed.stream().map(ResolvedAction::table).toList();
+        tablesOf.forEach(TableAccess::checkWritable);
         List<Command.OfItem> commands =
                 placed.stream().map(ResolvedAction::command).toList();
         WriteAdmission admission = new WriteAdmission(call, groups, 2);

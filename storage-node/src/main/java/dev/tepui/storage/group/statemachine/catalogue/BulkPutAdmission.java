@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine.catalogue;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 
@@ -23,6 +24,9 @@ final class BulkPutAdmission {
         }
         if (!table.definition().replicas().isEmpty()) {
             return invalid("Bulk operations are not supported for global tables: " + name);
+        }
+        if (table.isWriteProtected()) {
+            return invalid(MigrationGate.WRITE_PROTECTED);
         }
         if (put.tier().equals("ACCELERATED") && !table.vectorSchemas().isEmpty()) {
             return invalid("ACCELERATED PerformanceTier is not supported for tables with vector indexes");

@@ -16,12 +16,14 @@ import dev.tepui.storage.model.encoding.BackupCodec;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.encoding.MigrationCodec;
 import dev.tepui.storage.model.encoding.ScalingCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.encoding.StoreLayout.Entries;
 import dev.tepui.storage.model.encoding.TableCodec;
 import dev.tepui.storage.model.encoding.TakeoverCodec;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.ScalableDimension;
@@ -299,6 +301,9 @@ public record CatalogueRecords(int group) {
     void delete(WriteBatch writes, Table table) {
         writes.delete(Family.CATALOGUE, StoreLayout.tableName(group, table.number()));
         writes.delete(Family.CATALOGUE, key(table));
+        if (table.migration() != null) {
+            delete(writes, Entries.MIGRATIONS, Integer.toString(table.number()));
+        }
         if (table.generation().phase() == Generation.Phase.STAGED) {
             delete(writes, Entries.STAGED, table.generation().replaces());
         }
@@ -314,6 +319,20 @@ public record CatalogueRecords(int group) {
         BinaryWriter out = new BinaryWriter(512);
         BackupCodec.put(out, job);
         writes.put(Family.CATALOGUE, Entries.JOBS.key(group, job.id()), out.toByteArray());
+    }
+
+    /** Returns the last checkpoint of a table's migration. Never null. */
+    MigrationCheckpoint checkpoint(PointView view, int table) {
+        MigrationCheckpoint stored =
+                get(Entries.MIGRATIONS, Integer.toString(table), view, MigrationCodec::getCheckpoint);
+        return stored == null ? MigrationCheckpoint.NONE : stored;
+    }
+
+    void save(WriteBatch writes, int table, MigrationCheckpoint checkpoint) {
+        writes.put(
+                Family.CATALOGUE,
+                Entries.MIGRATIONS.key(group, Integer.toString(table)),
+                MigrationCodec.put(new BinaryWriter(512), checkpoint).toByteArray());
     }
 
     /** Returns the scalable target of a dimension, or null. */

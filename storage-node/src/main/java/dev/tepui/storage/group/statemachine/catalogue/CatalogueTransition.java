@@ -7,6 +7,8 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.encoding.StoreLayout.Entries;
+import dev.tepui.storage.model.migration.Migration;
+import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.scaling.ScaledUnits;
 import dev.tepui.storage.model.table.ChangeRejection;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
@@ -40,7 +42,8 @@ public record CatalogueTransition(CatalogueRecords records) {
         Table table = records.table(before, definition.name());
         Counters counters = records.counters(before);
         if (table == null) {
-            return new Reply.TableIs(create(declare, false, counters, writes));
+            Reply rejection = MigrationDeclarations.rejection(definition, declare.migration());
+            return rejection == null ? new Reply.TableIs(create(declare, false, counters, writes)) : rejection;
         }
         boolean sameOwner = declare.resource() != null && declare.resource().equals(table.resource());
         if (table.status() == Table.Status.DELETING) {
@@ -48,7 +51,7 @@ public record CatalogueTransition(CatalogueRecords records) {
                     ? replace(
                             table,
                             new DesiredTable(
-                                    WITHOUT_BACKUPS.applyTo(table.definition()), null, null, declare.nowMillis()),
+                                    WITHOUT_BACKUPS.applyTo(table.definition()), null, null, null, declare.nowMillis()),
                             counters,
                             writes)
                     : beingDeleted(table);
@@ -65,11 +68,17 @@ public record CatalogueTransition(CatalogueRecords records) {
         }
         TableDefinition wanted =
                 scaled.preserveScaled(table.definition(), table.definition().withSettingsOf(definition));
+        boolean isRestoring = records.note(before, Entries.STAGED, table.id()) != null;
+        Reply rejection = MigrationDeclarations.rejection(table, wanted, declare.migration(), isRestoring);
+        if (rejection != null) {
+            return rejection;
+        }
         return table.mustWaitFor(wanted)
                 ? beingUpdated(table)
                 : replace(
                         table,
-                        new DesiredTable(wanted, declare.sinks(), declare.resource(), declare.nowMillis()),
+                        new DesiredTable(
+                                wanted, declare.sinks(), declare.migration(), declare.resource(), declare.nowMillis()),
                         counters,
                         writes);
     }
@@ -84,15 +93,23 @@ public record CatalogueTransition(CatalogueRecords records) {
      * The desired state of a table.
      *
      * @param sinks the new sinks, or null to keep the current ones
+     * @param migration the change of the migration, or null to keep it
      * @param resource the new owning resource, or null to keep the current one
      */
-    private record DesiredTable(TableDefinition definition, List<StreamSink> sinks, String resource, long nowMillis) {
+    private record DesiredTable(
+            TableDefinition definition,
+            List<StreamSink> sinks,
+            MigrationChange migration,
+            String resource,
+            long nowMillis) {
         Table applyTo(Table table, int nextTable) {
             Table defined = table.definition().equals(definition)
                     ? table
                     : table.with(InsightsSettings.withChangeTime(definition, nowMillis), nowMillis, nextTable);
             Table owned = resource == null ? defined : defined.ownedBy(resource);
-            return sinks == null ? owned : owned.withSinks(sinks);
+            Table migrating =
+                    MigrationDeclarations.applyTo(owned, migration, nextTable + table.numbersTakenBy(definition));
+            return sinks == null ? migrating : migrating.withSinks(sinks);
         }
     }
 
@@ -104,7 +121,11 @@ public record CatalogueTransition(CatalogueRecords records) {
     Table create(Command.DeclareTable declare, boolean loading, Counters counters, WriteBatch writes) {
         TableDefinition definition =
                 InsightsSettings.withChangeTime(declare.definition().ofExisting(), declare.nowMillis());
-        Table declared = new Table(
+        int next = counters.nextTable()
+                + Table.numbersTaken(definition)
+                + definition.placedIndexes().size();
+        Migration migration = MigrationDeclarations.ofNewTable(declare.migration(), loading, next);
+        Table empty = new Table(
                         counters.nextTable(),
                         declare.id(),
                         definition,
@@ -112,12 +133,11 @@ public record CatalogueTransition(CatalogueRecords records) {
                         declare.resource(),
                         declare.nowMillis())
                 .withSinks(declare.sinks() == null ? List.of() : declare.sinks());
+        Table declared = migration == null ? empty : empty.withMigration(migration);
         // Every group accepts items of any table, but must first learn for which consumers to capture changes.
         Table created = loading ? declared.loading() : declared.activatedIfReady();
         records.add(writes, created);
-        int numbers =
-                Table.numbersTaken(definition) + definition.placedIndexes().size();
-        records.save(writes, counters.next(counters.nextTable() + numbers));
+        records.save(writes, counters.next(migration == null ? next : next + 1));
         return created;
     }
 
@@ -135,8 +155,14 @@ public record CatalogueTransition(CatalogueRecords records) {
             return new Reply.Rejected(kind(rejection), rejection.message());
         }
         TableDefinition wanted = change.change().applyTo(table.definition());
-        return replace(
-                table, new DesiredTable(wanted, null, null, change.nowMillis()), records.counters(before), writes);
+        Reply obstacle = MigrationDeclarations.rejection(table, wanted, null, false);
+        return obstacle != null
+                ? obstacle
+                : replace(
+                        table,
+                        new DesiredTable(wanted, null, null, null, change.nowMillis()),
+                        records.counters(before),
+                        writes);
     }
 
     private static Kind kind(ChangeRejection rejection) {
@@ -283,7 +309,9 @@ public record CatalogueTransition(CatalogueRecords records) {
         if (changed.equals(table)) {
             return new Reply.TableIs(table);
         }
-        int nextTable = counters.nextTable() + table.numbersTakenBy(wanted.definition());
+        int nextTable = counters.nextTable()
+                + table.numbersTakenBy(wanted.definition())
+                + (MigrationDeclarations.begins(table, wanted.migration()) ? 1 : 0);
         save(writes, changed, counters.next(nextTable));
         return new Reply.TableIs(changed);
     }

@@ -32,6 +32,9 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
                     Kind.VALIDATION, "The job has already ended or has another target table: " + known.id());
         }
         Reply rejection = known == null ? rejection(begin.job(), step) : null;
+        if (rejection == null) {
+            rejection = MigrationDeclarations.rejection(declare.definition(), declare.migration());
+        }
         if (rejection != null) {
             return rejection;
         }

@@ -20,6 +20,12 @@ public record RestoreTransition(CatalogueRecords records, JobsTransition jobs) {
         if (current == null || !canBeReplaced(current)) {
             return new Reply.Rejected(Kind.RESOURCE_IN_USE, "The table is being created, deleted or replaced");
         }
+        if (current.migration() != null) {
+            return new Reply.Rejected(
+                    Kind.VALIDATION,
+                    "A table cannot be restored in place during a live migration. Remove spec.migration after the"
+                            + " cutover, or restore to another table: " + current.name());
+        }
         if (records.note(step.before(), StoreLayout.Entries.STAGED, current.id()) != null) {
             return new Reply.Rejected(
                     Kind.RESOURCE_IN_USE, "Another restore of the table is in progress: " + current.name());

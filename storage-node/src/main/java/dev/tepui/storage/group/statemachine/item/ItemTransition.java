@@ -21,6 +21,7 @@ import dev.tepui.storage.model.index.ItemVersion;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.item.ItemSize;
+import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.table.LocalIndexes;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,10 +106,10 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         return item;
     }
 
-    /** Replaces an item with the version from another region, ignoring the item collection size limit. */
-    void replace(ItemKey key, ItemVersion item, LocalIndexes indexesOrNull, ApplyContext step) {
+    /** Replaces an item with one from another region or a migration, ignoring the item collection size limit. */
+    Reply replace(ItemKey key, ItemVersion item, LocalIndexes indexesOrNull, ApplyContext step) {
         ItemWrite write = new ItemWrite(key, null, ItemWrite.Returns.NOTHING, indexesOrNull);
-        write(write.unconditional(), step, old -> item);
+        return write(write.unconditional(), step, old -> item);
     }
 
     /**
@@ -124,6 +125,9 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         // Only the transaction that holds its lock gets here with a locked item, and it may finish after the seal.
         if (!statistics.isOpen() && (statistics.dropped() || !locks.isLocked(before, write.key()))) {
             return new Reply.NoSuchTable();
+        }
+        if (statistics.isWriteProtected() && step.cause() != Cause.MIGRATION && !locks.isLocked(before, write.key())) {
+            return new Reply.Rejected(Reply.Rejected.Kind.VALIDATION, MigrationGate.WRITE_PROTECTED);
         }
         ItemVersion old = ItemVersion.of(before.get(Family.ITEMS, diskKey(write.key())));
         if (write.condition() != null && !ConditionEvaluator.holds(write.condition(), old.attributes())) {
@@ -178,6 +182,9 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         TableStatistics statistics = TableStatistics.of(step.before(), shard.group(), sweep.table());
         if (!statistics.isOpen()) {
             return new Reply.NoSuchTable();
+        }
+        if (statistics.isWriteProtected()) {
+            return new Reply.Swept(0);
         }
         Overlay now = new Overlay(step.before());
         int deleted = 0;

@@ -23,6 +23,7 @@ public final class RequiredHashes {
                 claims.stream().mapToInt(claim -> claim.token().hash());
             case Command.LoadItems load -> load.items().stream().mapToInt(Command.LoadedItem::hash);
             case Command.ReplicateItems replicate -> replicate.items().stream().mapToInt(Command.ArrivedItem::hash);
+            case Command.MigrateItems migrate -> migrate.items().stream().mapToInt(Command.MigratedItem::hash);
             case Command.RepeatItems(var table, var places) -> ofPlaces(places);
             case Command.ForgetStamps(var table, var places, var beforeMillis) -> ofPlaces(places);
             default -> IntStream.empty();

@@ -8,8 +8,10 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.encoding.MigrationCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.encoding.VersionTimestampCodec;
+import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.region.VersioningSettings;
 
 /**
@@ -23,6 +25,7 @@ import dev.tepui.storage.model.region.VersioningSettings;
  * @param images the images to record for every change; null if no consumer needs changes
  * @param expiresBy the TTL attribute; null if items do not expire
  * @param stamping the settings for version timestamps; null if the table is not replicated to other regions
+ * @param gate who may write during a live migration; null if there is none
  */
 public record TableStatistics(
         Access access,
@@ -31,13 +34,16 @@ public record TableStatistics(
         long bytes,
         Images images,
         String expiresBy,
-        VersioningSettings stamping) {
-    public static final TableStatistics NONE = new TableStatistics(Access.OPEN, false, 0, 0, null, null, null);
-    public static final TableStatistics DROPPED = new TableStatistics(Access.DROPPED, false, 0, 0, null, null, null);
+        VersioningSettings stamping,
+        MigrationGate gate) {
+    public static final TableStatistics NONE = new TableStatistics(Access.OPEN, false, 0, 0, null, null, null, null);
+    public static final TableStatistics DROPPED =
+            new TableStatistics(Access.DROPPED, false, 0, 0, null, null, null, null);
 
     private static final int VERSION = 1;
     private static final int SPLIT = 2;
     private static final int STAMPED = 3;
+    private static final int GATED = 4;
 
     /** The access state of the items. Only a forced recovery returns a sealed table to {@code OPEN}. */
     public enum Access {
@@ -74,11 +80,11 @@ public record TableStatistics(
     public static TableStatistics decode(byte[] value) {
         BinaryReader in = new BinaryReader(value);
         int version = in.getByte();
-        if (version < VERSION || version > STAMPED) {
+        if (version < VERSION || version > GATED) {
             throw new EncodingException("statistics of unknown version " + version);
         }
         Access access = in.getCode(Access.CODES, "table access");
-        boolean split = version == STAMPED ? in.getBoolean() : version == SPLIT;
+        boolean split = version >= STAMPED ? in.getBoolean() : version == SPLIT;
         TableStatistics statistics = new TableStatistics(
                 access,
                 split,
@@ -86,16 +92,19 @@ public record TableStatistics(
                 split ? in.getSigned() : in.getVarint(),
                 ChangeCodec.getImages(in),
                 in.getOptionalString(),
-                version == STAMPED ? VersionTimestampCodec.getVersioning(in) : null);
+                version == STAMPED || version == GATED && in.getBoolean()
+                        ? VersionTimestampCodec.getVersioning(in)
+                        : null,
+                version == GATED ? MigrationCodec.getGate(in) : null);
         in.expectEnd();
         return statistics;
     }
 
     public byte[] encode() {
-        int version = stamping != null ? STAMPED : split ? SPLIT : VERSION;
+        int version = gate != null ? GATED : stamping != null ? STAMPED : split ? SPLIT : VERSION;
         BinaryWriter out =
-                new BinaryWriter(stamping == null ? 16 : 48).putByte(version).putCode(Access.CODES, access);
-        if (stamping != null) {
+                new BinaryWriter(version < STAMPED ? 16 : 48).putByte(version).putCode(Access.CODES, access);
+        if (version >= STAMPED) {
             out.putBoolean(split);
         }
         if (split) {
@@ -105,8 +114,14 @@ public record TableStatistics(
         }
         ChangeCodec.putImages(out, images);
         out.putOptionalString(expiresBy);
+        if (gate != null) {
+            out.putBoolean(stamping != null);
+        }
         if (stamping != null) {
             VersionTimestampCodec.put(out, stamping);
+        }
+        if (gate != null) {
+            MigrationCodec.put(out, gate);
         }
         return out.toByteArray();
     }
@@ -120,12 +135,21 @@ public record TableStatistics(
         return access == Access.OPEN;
     }
 
+    /** Whether a migration keeps clients and expiry from changing the items. */
+    public boolean isWriteProtected() {
+        return gate != null && gate.writer() != MigrationGate.Writer.APPLICATION;
+    }
+
+    public TableStatistics withGate(MigrationGate gateOrNull) {
+        return new TableStatistics(access, split, items, bytes, images, expiresBy, stamping, gateOrNull);
+    }
+
     public TableStatistics unsealed() {
-        return new TableStatistics(Access.OPEN, split, items, bytes, images, expiresBy, stamping);
+        return new TableStatistics(Access.OPEN, split, items, bytes, images, expiresBy, stamping, gate);
     }
 
     public TableStatistics sealed() {
-        return new TableStatistics(Access.SEALED, split, items, bytes, images, expiresBy, stamping);
+        return new TableStatistics(Access.SEALED, split, items, bytes, images, expiresBy, stamping, gate);
     }
 
     public TableStatistics plus(long moreItems, long moreBytes) {
@@ -133,15 +157,15 @@ public record TableStatistics(
     }
 
     private TableStatistics counting(boolean isSplit, long allItems, long allBytes) {
-        return new TableStatistics(access, isSplit, allItems, allBytes, images, expiresBy, stamping);
+        return new TableStatistics(access, isSplit, allItems, allBytes, images, expiresBy, stamping, gate);
     }
 
     public TableStatistics with(Images wanted, VersioningSettings stampingOrNull) {
-        return new TableStatistics(access, split, items, bytes, wanted, expiresBy, stampingOrNull);
+        return new TableStatistics(access, split, items, bytes, wanted, expiresBy, stampingOrNull, gate);
     }
 
     public TableStatistics withExpiresBy(String attributeOrNull) {
-        return new TableStatistics(access, split, items, bytes, images, attributeOrNull, stamping);
+        return new TableStatistics(access, split, items, bytes, images, attributeOrNull, stamping, gate);
     }
 
     /** Returns the share of a group that takes over {@code part} of {@code all} hashes. */

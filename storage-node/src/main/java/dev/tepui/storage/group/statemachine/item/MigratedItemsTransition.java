@@ -1,0 +1,160 @@
+package dev.tepui.storage.group.statemachine.item;
+
+import dev.tepui.storage.group.statemachine.state.ApplyContext;
+import dev.tepui.storage.group.statemachine.state.Overlay;
+import dev.tepui.storage.group.statemachine.state.RequiredHashes;
+import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.statemachine.state.TableStatistics;
+import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.ReadView;
+import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.storage.model.changelog.Capture;
+import dev.tepui.storage.model.changelog.Change.Cause;
+import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.ItemKey;
+import dev.tepui.storage.model.command.Read;
+import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.encoding.MigrationCodec;
+import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.index.ItemVersion;
+import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.migration.MigrationGate;
+import dev.tepui.storage.model.migration.MigrationVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Applies a data group's commands for live migration. The {@link MigrationVersion} of an item or of its deletion is
+ * stored like an item, under its own table number, so it follows the item through splits and snapshots.
+ */
+public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeTransition changes, ItemLocks locks) {
+
+    /** The size of the replaced items at which an entry ends early, because they are copied into change records. */
+    private static final int OLD_ITEMS_MAX_BYTES = 4 << 20;
+
+    private static final Bytes NO_KEY = new Bytes(new byte[0]);
+
+    /** Whether a command is for this group. */
+    public boolean owns(Command.OfMigratedItems command) {
+        return !shard.isCatalogue() && RequiredHashes.of(command).allMatch(shard::owns);
+    }
+
+    public Reply apply(Command.OfMigratedItems command, ApplyContext step) {
+        return switch (command) {
+            case Command.GateTable gate -> gate(gate, step);
+            case Command.MigrateItems migrate -> migrate(migrate, step);
+        };
+    }
+
+    /** Applies the captures and the gate of one version of a table's consumers. */
+    private Reply gate(Command.GateTable command, ApplyContext step) {
+        int table = command.capture().table();
+        boolean isNewer = command.capture().version()
+                > changes.captures(step.before(), table).version();
+        Reply reply = changes.capture(command.capture(), step);
+        Overlay now = new Overlay(step.before());
+        now.add(step.writes());
+        TableStatistics statistics = TableStatistics.of(now, shard.group(), table);
+        boolean isKept = !isNewer || statistics.dropped() || command.onlyIfAbsent() && statistics.gate() != null;
+        if (!isKept && !Objects.equals(statistics.gate(), command.gate())) {
+            byte[] gated = statistics.withGate(command.gate()).encode();
+            step.writes().put(Family.STATISTICS, StoreLayout.statistics(shard.group(), table), gated);
+        }
+        return reply;
+    }
+
+    /** Applies the captures of a table that has no migration, or no longer has one. */
+    public Reply capture(Command.CaptureTable command, ApplyContext step) {
+        return gate(new Command.GateTable(command, null, false), step);
+    }
+
+    private Reply migrate(Command.MigrateItems command, ApplyContext step) {
+        TableStatistics statistics = TableStatistics.of(step.before(), shard.group(), command.table());
+        if (!statistics.isOpen()) {
+            return new Reply.NoSuchTable();
+        }
+        MigrationGate gate = statistics.gate();
+        if (gate == null || gate.writer() != MigrationGate.Writer.MIGRATION || gate.epoch() != command.epoch()) {
+            return new Reply.Rejected(
+                    Reply.Rejected.Kind.RESOURCE_IN_USE,
+                    "The table accepts no migration writes of epoch " + command.epoch());
+        }
+        Overlay now = new Overlay(step.before());
+        List<Integer> waiting = new ArrayList<>();
+        int taken = 0;
+        long oldBytes = 0;
+        for (int i = 0; i < command.items().size(); i++) {
+            Command.MigratedItem item = command.items().get(i);
+            ItemKey key = new ItemKey(command.table(), item.hash(), item.key());
+            if (oldBytes >= OLD_ITEMS_MAX_BYTES || locks.isLocked(now, key)) {
+                waiting.add(i);
+                continue;
+            }
+            ApplyContext one = new ApplyContext(
+                    new Position(step.index(), taken), step.atMillis(), Cause.MIGRATION, now, new WriteBatch());
+            if (tryAdvanceVersion(gate, item, one)) {
+                ItemVersion written =
+                        ItemVersion.of(item.item() == null ? null : item.item().array());
+                if (items.replace(key, written, command.indexes(), one) instanceof Reply.Written done) {
+                    oldBytes += done.footprint().oldBytes();
+                }
+                now.add(one.writes());
+                taken++;
+            }
+        }
+        step.writes().addAll(now.toBatch());
+        return new Reply.Replicated(waiting, taken, 0);
+    }
+
+    private static boolean tryAdvanceVersion(MigrationGate gate, Command.MigratedItem item, ApplyContext step) {
+        byte[] key = StoreLayout.item(gate.versionsNumber(), item.hash(), item.key());
+        byte[] stored = step.before().get(Family.ITEMS, key);
+        MigrationVersion version = new MigrationVersion(gate.epoch(), item.sequence());
+        boolean wins = version.replaces(stored == null ? null : MigrationCodec.decodeVersion(stored));
+        if (wins && item.sequence() != MigrationVersion.UNORDERED) {
+            step.writes().put(Family.ITEMS, key, MigrationCodec.encode(version));
+        }
+        return wins;
+    }
+
+    /** Serves a read from an unchanging view. */
+    public ReadReply state(Read.GetMigrationState read, ReadView view) {
+        int group = shard.group();
+        int table = read.table();
+        TableStatistics statistics = TableStatistics.of(view, group, table);
+        if (statistics.dropped()) {
+            return new ReadReply.NoSuchTable();
+        }
+        Capture capture = changes.captures(view, table).find(read.capture());
+        return new ReadReply.MigrationStateIs(
+                statistics.gate(),
+                !isEmpty(
+                        view,
+                        Family.ITEMS,
+                        StoreLayout.itemsFrom(table, shard.firstHash()),
+                        StoreLayout.itemsFrom(table, shard.lastHash() + 1)),
+                !isEmpty(
+                        view,
+                        Family.TRANSACTIONS,
+                        StoreLayout.lock(group, table, 0, NO_KEY),
+                        StoreLayout.lock(group, table + 1, 0, NO_KEY)),
+                capture != null
+                        && capture.isDelivered()
+                        && isEmpty(
+                                view,
+                                Family.CHANGES,
+                                StoreLayout.changesAfter(
+                                        group, table, capture.progress().passed()),
+                                StoreLayout.changesEnd(group, table)));
+    }
+
+    private static boolean isEmpty(ReadView view, Family family, byte[] from, byte[] to) {
+        try (Cursor cursor = view.scan(family, from, to, true)) {
+            return !cursor.next();
+        }
+    }
+}
