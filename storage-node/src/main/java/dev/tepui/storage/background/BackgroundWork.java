@@ -56,6 +56,7 @@ import dev.tepui.storage.pool.catalogue.TableStepRunner;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.catalogue.TimeToLivePropagationStep;
 import dev.tepui.storage.pool.catalogue.VersionCleanupStep;
+import dev.tepui.storage.pool.migration.MigrationStep;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
@@ -222,6 +223,7 @@ public final class BackgroundWork implements AutoCloseable {
                 new IndexCompletionStep(groups),
                 new TimeToLivePropagationStep(groups),
                 new VersionCleanupStep(groups),
+                new MigrationStep(groups),
                 new StreamExpiryStep(groups, pool.clock()::millisOrZero, streamRetentionMillis),
                 new ReplacedTableReleaseStep(
                         groups,

@@ -107,6 +107,9 @@ final class RepairPlan {
             if (stamping != null) {
                 kept.add(stamping.number());
             }
+            if (table.migration() != null) {
+                kept.add(table.migration().versionsNumber());
+            }
         }
         return kept;
     }

@@ -136,6 +136,7 @@ final class EnumCodes {
         case EXPIRY -> 1;
         case BACKFILL -> 2;
         case REPLICATION -> 3;
+        case MIGRATION -> 4;
     });
 
     static final CodeTable<Backup.Type> BACKUP_TYPE = CodeTable.of(Backup.Type.class, constant -> switch (constant) {

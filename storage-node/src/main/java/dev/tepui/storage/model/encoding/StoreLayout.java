@@ -19,6 +19,7 @@ import java.util.UUID;
  *            |                                                 | version 02 · the same, items and bytes signed
  *            |                                                 | version 03 · dropped 1 · signed or not 1
  *            |                                                 | · the same · versioning, see VersionTimestampCodec
+ *            |                                                 | version 04 · as 03, versioning optional · gate
  *            | group 4 · table 4 · hash 2 · partition key      | version 01 · size of the item collection varint
  * REQUESTS   | group 4 · epoch 8 · request id 16               | reply, see CommandCodec
  *            | group 4 · 2⁶² + epoch 8 · client's request 16   | see statemachine.retry.ClientRequests
@@ -26,6 +27,7 @@ import java.util.UUID;
  *            | group 4 · 'b' · id, UTF-8                       | backup, see BackupCodec
  *            | group 4 · 'c'                                   | version 01 · catalogue version varint · next table 4
  *            |                                                 | version 02 · the same · pool version varint
+ *            | group 4 · 'g' · table number, decimal digits    | checkpoint of a migration, see MigrationCodec
  *            | group 4 · 'h' · table number, decimal digits    | hidden generation of a table, see TableCodec
  *            | group 4 · 'i' · id of a table, UTF-8            | id of its staged generation, UTF-8
  *            | group 4 · 'j' · id, UTF-8                       | job, see BackupCodec
@@ -195,6 +197,8 @@ public final class StoreLayout {
         TARGETS('a'),
         /** Backups by id. */
         BACKUPS('b'),
+        /** Checkpoints of migrations by table number, in decimal digits. */
+        MIGRATIONS('g'),
         /** Staged and replaced generations of tables by number, in decimal digits. */
         HIDDEN('h'),
         /** Ids of staged generations by the id of the table that they are to replace. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.node.admin;
 
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget.Declared;
@@ -49,6 +50,7 @@ final class AdminJson {
      * @param sinks the desired stream sinks; null if unspecified
      * @param source the source of a new table's items; null if it starts empty
      * @param scaling all auto scaling ranges of the table; null if unspecified
+     * @param migration the desired live migration; null if unspecified
      */
     record PutTable(
             String resource,
@@ -56,7 +58,8 @@ final class AdminJson {
             byte[] definition,
             List<StreamSink> sinks,
             RestoreSource source,
-            SortedMap<ScalableDimension, Declared> scaling) {}
+            SortedMap<ScalableDimension, Declared> scaling,
+            MigrationChange migration) {}
 
     private AdminJson() {}
 
@@ -151,6 +154,9 @@ final class AdminJson {
         state.backups().inPlace().write(out, arn);
         state.policies().write(out);
         ReplicaState.write(out, state.replicas());
+        if (state.migration() != null) {
+            state.migration().write(out);
+        }
         out.endObject();
     }
 
@@ -235,7 +241,8 @@ final class AdminJson {
                 definition.toBuffer().getBytes(),
                 SinksJson.read(object.getValue("streamSinks")),
                 BackupsJson.source(object.getValue("restoreFrom")),
-                ScalingJson.read(String.valueOf(definition.getValue("TableName")), object.getValue("autoscaling")));
+                ScalingJson.read(String.valueOf(definition.getValue("TableName")), object.getValue("autoscaling")),
+                MigrationJson.read(object));
     }
 
     /** Parses a body as a JSON object; throws IllegalArgumentException if it is not one. */

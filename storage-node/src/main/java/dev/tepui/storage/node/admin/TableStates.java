@@ -70,6 +70,7 @@ public final class TableStates {
      * @param scaling its scalable targets; null while the pool version does not support them
      * @param policies the status of its policies
      * @param replicas its current and pending replica regions
+     * @param migration its live migration, or null
      */
     record State(
             Table table,
@@ -81,7 +82,38 @@ public final class TableStates {
             TableBackups backups,
             List<ScalableTarget> scaling,
             PolicyStatus policies,
-            List<ReplicaState> replicas) {
+            List<ReplicaState> replicas,
+            MigrationState migration) {
+
+        /** A table without a migration. */
+        State(
+                Table table,
+                String arn,
+                ReadReply.StatisticsAre statistics,
+                List<AdminJson.IndexState> indexes,
+                TableExpiry expiry,
+                List<SinkState> sinks,
+                TableBackups backups,
+                List<ScalableTarget> scaling,
+                PolicyStatus policies,
+                List<ReplicaState> replicas) {
+            this(table, arn, statistics, indexes, expiry, sinks, backups, scaling, policies, replicas, null);
+        }
+
+        State with(MigrationState migrationOrNull) {
+            return new State(
+                    table,
+                    arn,
+                    statistics,
+                    indexes,
+                    expiry,
+                    sinks,
+                    backups,
+                    scaling,
+                    policies,
+                    replicas,
+                    migrationOrNull);
+        }
         /**
          * Returns a copy with the reason why the declared policies were rejected; null means that they were accepted.
          */
@@ -96,7 +128,8 @@ public final class TableStates {
                     backups,
                     scaling,
                     new PolicyStatus(policiesOrNull, policies.warnings()),
-                    replicas);
+                    replicas,
+                    migration);
         }
 
         void write(JsonOutput out) {
@@ -106,7 +139,13 @@ public final class TableStates {
 
     /** The states in the order of the tables. */
     CompletionStage<List<State>> of(Collection<Table> tables) {
-        return all(tables, this::state);
+        return all(
+                tables,
+                table -> state(table)
+                        .thenCombine(
+                                MigrationState.of(
+                                        groups, table, parts.poolMillis().get()),
+                                State::with));
     }
 
     /** Why deleting a table would lose writes that another region lacks; null when it would not. */

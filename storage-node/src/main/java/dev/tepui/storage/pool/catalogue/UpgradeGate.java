@@ -24,6 +24,8 @@ final class UpgradeGate {
             new Reply.Rejected(Kind.VALIDATION, "Vector indexes become available" + UPGRADED);
     private static final Reply.Rejected LOCAL_SINKS =
             new Reply.Rejected(Kind.VALIDATION, "A stream sink can set localWritesOnly" + UPGRADED);
+    private static final Reply.Rejected MIGRATION =
+            new Reply.Rejected(Kind.VALIDATION, "Live migration becomes available" + UPGRADED);
     private static final Reply.Rejected INSIGHTS = new Reply.Rejected(Kind.VALIDATION, InsightsSettings.NEEDS_UPGRADE);
     private static final Reply.Rejected BACKUPS = new Reply.Rejected(
             Kind.BACKUPS_UNAVAILABLE, "Tables can be backed up and restored" + UPGRADED + ". Please retry later");
@@ -33,6 +35,8 @@ final class UpgradeGate {
     /** Returns why a command is not allowed at the given pool version, or null if all members can decode it. */
     static Reply.Rejected rejection(Command command, int poolVersion) {
         return switch (command) {
+            case Command.DeclareTable declare
+            when poolVersion < PoolVersion.INTEGRATIONS && declare.migration() != null -> MIGRATION;
             case Command.DeclareTable declare
             when poolVersion < PoolVersion.DISASTER_RECOVERY && hasLocalSink(declare) -> LOCAL_SINKS;
             case Command.DeclareTable declare -> rejection(declare.definition().options(), poolVersion);

@@ -67,6 +67,7 @@ public final class ProtectedGroups implements Groups {
             // The other region retries them.
             case Command.ReplicateItems(var table, var items, var indexes) ->
                 items.stream().anyMatch(item -> item.version().item() != null);
+            case Command.MigrateItems migrate -> migrate.items().stream().anyMatch(item -> item.item() != null);
             default -> false;
         };
     }
