@@ -11,5 +11,24 @@ import java.util.List;
  * @param upTo the end of the batch; there is no change between the last of {@code changes} and this position
  * @param failures the count that the consumer passed in {@link NotDeliveredException} on the previous attempt to
  *     deliver the first change; otherwise 0
+ * @param leadership the authority under which the batch is delivered
+ * @param recordedAt the end of the entry that last recorded existing items for this consumer, see {@code Progress}
  */
-public record ChangeBatch(int group, List<Change> changes, Position upTo, int failures) {}
+public record ChangeBatch(
+        int group, List<Change> changes, Position upTo, int failures, Leadership leadership, Position recordedAt) {
+    /** A batch for a consumer that does not depend on leadership and treats all backfill records alike. */
+    public ChangeBatch(int group, List<Change> changes, Position upTo, int failures) {
+        this(group, changes, upTo, failures, new AssumedLeadership(group, any -> true), Position.START);
+    }
+
+    /**
+     * Whether a record is an existing item that was recorded for this consumer, and not for another one. Only the last
+     * such entry counts, because the next one is not written until its items have been delivered. That holds for
+     * consumers with one batch in flight.
+     */
+    public boolean isOwnBackfill(Change change) {
+        return change.cause() == Change.Cause.BACKFILL
+                && change.kind() == Change.Kind.INSERT
+                && change.position().index() == recordedAt.index();
+    }
+}

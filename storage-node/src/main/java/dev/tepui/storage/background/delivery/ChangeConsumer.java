@@ -23,6 +23,24 @@ public interface ChangeConsumer {
         return 500;
     }
 
+    /** Returns the size of the stored changes at which a batch ends. */
+    default int bytesMax() {
+        return 256 << 10;
+    }
+
+    /** Returns how long a change may wait for its batch to fill. A consumer with a window has one batch in flight. */
+    default long windowMillis() {
+        return 0;
+    }
+
+    /**
+     * Returns whether the backfill of existing items continues while changes are pending. Otherwise it advances only
+     * when the consumer is idle, which may never happen if the consumer is slow to respond.
+     */
+    default boolean backfillsWhileBusy() {
+        return false;
+    }
+
     /**
      * Returns the maximum number of in-flight batches per group. A consumer that allows more than one must not depend
      * on their order, and may receive them and later ones again after a failure.
@@ -48,4 +66,7 @@ public interface ChangeConsumer {
      *     {@link NotDeliveredException} specifies when
      */
     CompletionStage<Position> deliver(ChangeBatch batch);
+
+    /** Releases the resources of a delivery that has ended. Its leadership is no longer held. Non-blocking. */
+    default void release(Leadership leadership) {}
 }

@@ -3,15 +3,12 @@ package dev.tepui.storage.background.delivery;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.changelog.Progress;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.encoding.KeyCodec;
-import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.task.FailureReason;
-import dev.tepui.storage.task.TaskFailureLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -19,19 +16,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Delivers one group's changes of a table to one consumer, in rounds, and is idle while there are none. The group
  * stores the delivered position with a short delay, so a new leader redelivers a few changes.
  *
- * <p>Items that predate the consumer are backfilled into the change log only when all changes have been delivered, so
- * the backlog stays small regardless of the table's size.
+ * <p>Items that predate the consumer are backfilled into the change log one page at a time, so the backlog stays small
+ * regardless of the table's size.
  */
 final class Delivery {
-    private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
-
     /** Under load, changes that arrive within this time after the first one are batched. */
     private static final long LINGER_MILLIS = 10;
 
@@ -43,27 +36,16 @@ final class Delivery {
 
     private static final long RETRY_MIN_MILLIS = 50;
     private static final long RETRY_MAX_MILLIS = 5_000;
-    private static final int CHANGES_MAX_BYTES = 256 << 10;
-    private static final int ITEMS_MAX = 100;
-    private static final int ITEMS_MAX_BYTES = 256 << 10;
-    private static final int PLACES_MAX = 1_000;
-
-    /** Shorter failures are not recorded in the group. */
-    private static final long NOTE_AFTER_MILLIS = 5_000;
-
-    /** Minimum interval between recording different failure reasons in the group. */
-    private static final long NOTE_MILLIS = 10_000;
-
-    /** Interval at which an unchanged failure is logged again. */
-    private static final long LOG_MILLIS = 60_000;
-
-    private static final int REASON_MAX_LENGTH = 300;
 
     private final DeliveryScheduler.Parts parts;
     private final Table table;
     private final int group;
     private final ChangeConsumer consumer;
-    private final TaskFailureLog bugs;
+    private final Leadership term;
+    private final Leadership leadership = new OpenLeadership();
+    private final DeliveryFailures failures;
+    private final Backfill backfill;
+    private final BatchingWindow window;
 
     /** The number of wake-ups since the delivery was last idle. */
     private final AtomicInteger wakes = new AtomicInteger();
@@ -90,39 +72,57 @@ final class Delivery {
     /** The consumer's retry instructions for the next batch; null for the defaults. */
     private NotDeliveredException.Again again;
 
-    /** 0 while nothing has failed. */
-    private long failingSinceMillis;
-
-    private long notedAtMillis;
-    private String noted;
-    private long loggedAtMillis;
-    private String logged;
-
     private record InFlightBatch(ChangeBatch batch, CompletableFuture<Position> arrival) {
         long sinceMillis() {
             return batch.changes().getFirst().atMillis();
         }
     }
 
+    /** The term, for as long as this delivery is open. */
+    private final class OpenLeadership implements Leadership {
+        @Override
+        public int group() {
+            return group;
+        }
+
+        @Override
+        public boolean isHeld() {
+            return !closed && term.isHeld();
+        }
+
+        @Override
+        public CompletionStage<Boolean> confirm() {
+            return term.confirm().thenApply(confirmed -> confirmed && !closed);
+        }
+    }
+
     /** Creates a delivery that starts at the position stored in the group. It is idle until {@link #wake}. */
-    Delivery(DeliveryScheduler.Parts parts, Table table, int group, ChangeConsumer consumer) {
+    Delivery(DeliveryScheduler.Parts parts, Table table, Leadership term, ChangeConsumer consumer) {
         this.parts = parts;
         this.table = table;
-        this.group = group;
+        this.term = term;
+        this.group = term.group();
         this.consumer = consumer;
-        this.bugs = new TaskFailureLog("change-delivery", parts.scheduler()::nowMillis);
+        this.failures = new DeliveryFailures(parts, table, group, consumer);
+        this.backfill = new Backfill(parts.groups(), table, group, consumer);
+        this.window = new BatchingWindow(consumer);
     }
 
     ChangeConsumer consumer() {
         return consumer;
     }
 
+    Leadership term() {
+        return term;
+    }
+
     /**
-     * Returns whether the start position must be looked up, because the group did not know the consumer yet or had to
-     * wait for its parent.
+     * Returns whether there is work even without a new change. Either the batching window has ended, or the start
+     * position must be looked up, because the group did not know the consumer yet or had to wait for its parent.
      */
-    boolean needsStartPosition() {
-        return delivered == null && parts.scheduler().nowMillis() >= turnAtMillis;
+    boolean isWakeUpDue() {
+        long now = parts.scheduler().nowMillis();
+        return delivered == null ? now >= turnAtMillis : window.hasEnded(now);
     }
 
     /** Signals that there may be changes to deliver. Thread-safe and non-blocking. */
@@ -144,6 +144,7 @@ final class Delivery {
     /** Stops after the current round. */
     void close() {
         closed = true;
+        consumer.release(leadership);
     }
 
     private void scheduleRound(long millis) {
@@ -183,14 +184,9 @@ final class Delivery {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         flights.clear();
-        String reason = FailureReason.of(cause);
-        parts.observer().failed(table.name(), consumer);
-        if (TaskFailureLog.isExpected(cause)) {
-            log(reason);
-        } else if (!closed) {
-            bugs.log("table=" + table.name() + " consumer=" + consumer.name() + " group=" + group, cause);
+        if (!closed) {
+            failures.report(cause);
         }
-        recordFailure(reason.length() > REASON_MAX_LENGTH ? reason.substring(0, REASON_MAX_LENGTH) : reason);
         if (cause instanceof NotDeliveredException notDelivered) {
             again = notDelivered.retry();
             scheduleRound(again.afterMillis());
@@ -198,45 +194,6 @@ final class Delivery {
             scheduleRound(retryMillis);
             retryMillis = Math.min(2 * retryMillis, RETRY_MAX_MILLIS);
         }
-    }
-
-    /** Logs with a rate limit, because a consumer may be unavailable for days. */
-    private void log(String reason) {
-        long now = parts.scheduler().nowMillis();
-        if (!reason.equals(logged) || now - loggedAtMillis >= LOG_MILLIS) {
-            loggedAtMillis = now;
-            logged = reason;
-            LOG.info(
-                    "delivery failed and will be retried table={} kind={} consumer={} group={} reason={}",
-                    table.name(),
-                    consumer.kind(),
-                    consumer.name(),
-                    group,
-                    reason);
-        }
-    }
-
-    /** Records the failure in the group, so that every node can report it. */
-    private void recordFailure(String reason) {
-        long now = parts.scheduler().nowMillis();
-        if (failingSinceMillis == 0) {
-            failingSinceMillis = now;
-        }
-        if (now - failingSinceMillis < NOTE_AFTER_MILLIS || reason.equals(noted) || now - notedAtMillis < NOTE_MILLIS) {
-            return;
-        }
-        notedAtMillis = now;
-        noted = reason;
-        write(new Command.NoteFailure(table.number(), consumer.capture(), reason))
-                .exceptionally(failure -> {
-                    LOG.debug(
-                            "cannot record a delivery failure table={} consumer={} group={} reason={}",
-                            table.name(),
-                            consumer.name(),
-                            group,
-                            failure.toString());
-                    return null;
-                });
     }
 
     /** Determines the start position once, after the parent group's earlier changes have been delivered. */
@@ -250,18 +207,16 @@ final class Delivery {
                     Capture capture = reply instanceof ReadReply.CapturesAre known
                             ? known.captures().find(consumer.capture())
                             : null;
-                    return isDelivered(capture)
-                            ? begin(capture.progress().passed())
-                            : CompletableFuture.completedFuture(null);
+                    return isDelivered(capture) ? begin(capture) : CompletableFuture.completedFuture(null);
                 });
     }
 
-    private CompletionStage<Void> begin(Position passed) {
+    private CompletionStage<Void> begin(Capture capture) {
         return new SplitDeliveryBarrier(parts.groups(), table.number(), consumer.capture())
-                .isDelivered(group, passed)
+                .isDelivered(group, capture)
                 .thenAccept(turn -> {
                     if (turn) {
-                        delivered = passed;
+                        delivered = capture.progress().passed();
                     } else {
                         turnAtMillis = parts.scheduler().nowMillis() + SAVE_MILLIS;
                     }
@@ -281,9 +236,12 @@ final class Delivery {
         if (oldest != null && (oldest.arrival().isDone() || flights.size() >= consumer.batchesMax())) {
             return oldest.arrival().thenComposeAsync(upTo -> onDelivered(oldest, upTo), parts.executor());
         }
+        if (again != null && unsaved && isDue()) {
+            // Otherwise a long failure would hold back the position, and with it the groups split from this one.
+            return save().thenApply(saved -> true);
+        }
         Position after = oldest == null ? delivered : flights.getLast().batch().upTo();
-        int most = again == null ? consumer.changesMax() : again.changesMax();
-        Read read = new Read.GetChanges(table.number(), after, most, CHANGES_MAX_BYTES);
+        Read read = window.read(table.number(), after, again == null ? consumer.changesMax() : again.changesMax());
         // A strong read, because a change missed on a stale replica would be delayed until the next change.
         return parts.groups()
                 .read(group, read, true)
@@ -299,16 +257,29 @@ final class Delivery {
         if (!isDelivered(capture)) {
             return CompletableFuture.completedFuture(false);
         }
-        if (!page.changes().isEmpty()) {
-            lingerMillis = page.changes().size() > SMALL_BATCH_MAX || !flights.isEmpty() ? LINGER_MILLIS : 0;
-            return send(new ChangeBatch(group, page.changes(), page.upTo(), again == null ? 0 : again.failures()));
+        Progress progress = capture.progress();
+        if (page.changes().isEmpty() && !window.isOpen()) {
+            return progress.isRecording() ? backfill(page, progress) : idle(page, progress);
         }
-        if (capture.progress().isRecording()) {
-            return record(capture.progress().recorded()).thenApply(recorded -> {
-                unsaved = true;
-                return true;
-            });
+        if (!window.isOpen() && flights.isEmpty()) {
+            oldestAtMillis = page.changes().getFirst().atMillis();
         }
+        return switch (window.add(page, progress, parts.scheduler().nowMillis())) {
+            case WAIT -> saveIfDue().thenApply(saved -> false);
+            case READ_AGAIN -> CompletableFuture.completedFuture(true);
+            case SEND -> send(page, progress);
+        };
+    }
+
+    private CompletionStage<Boolean> backfill(ReadReply.ChangesAre page, Progress progress) {
+        return backfill.recordAfter(progress.recorded()).thenCompose(recorded -> {
+            unsaved = true;
+            // A table that a restore in place has sealed cannot be read, but its position must still be saved.
+            return recorded ? CompletableFuture.completedFuture(true) : idle(page, progress);
+        });
+    }
+
+    private CompletionStage<Boolean> idle(ReadReply.ChangesAre page, Progress progress) {
         if (!flights.isEmpty()) {
             // The next batch that completes wakes this delivery.
             return CompletableFuture.completedFuture(false);
@@ -316,8 +287,21 @@ final class Delivery {
         oldestAtMillis = 0;
         delivered = page.upTo();
         // A previous leader may have backfilled and delivered the last items.
-        boolean saving = !capture.progress().hasAllItems() || unsaved && isDue();
-        return saving ? save().thenApply(saved -> false) : CompletableFuture.completedFuture(false);
+        return (progress.hasAllItems() ? saveIfDue() : save()).thenApply(saved -> false);
+    }
+
+    private CompletionStage<Boolean> send(ReadReply.ChangesAre page, Progress progress) {
+        List<Change> changes = page.changes();
+        lingerMillis = changes.size() > SMALL_BATCH_MAX || !flights.isEmpty() ? LINGER_MILLIS : 0;
+        int failed = again == null ? 0 : again.failures();
+        ChangeBatch batch = new ChangeBatch(group, changes, page.upTo(), failed, leadership, progress.recordedAt());
+        boolean needsItems = consumer.backfillsWhileBusy()
+                && progress.isRecording()
+                && changes.getFirst().position().isAfter(progress.recordedAt());
+        return needsItems
+                ? backfill.tryRecordAfter(progress.recorded())
+                        .thenComposeAsync(ignored -> send(batch), parts.executor())
+                : send(batch);
     }
 
     private CompletionStage<Boolean> send(ChangeBatch batch) {
@@ -353,61 +337,37 @@ final class Delivery {
         if (count < batch.changes().size() && !flights.isEmpty()) {
             // Later batches are in flight and need not be resent, so resend only the remainder.
             List<Change> left = batch.changes().subList(count, batch.changes().size());
-            flights.addFirst(launch(new ChangeBatch(group, left, batch.upTo(), 0)));
+            flights.addFirst(launch(new ChangeBatch(group, left, batch.upTo(), 0, leadership, batch.recordedAt())));
         }
         parts.observer().delivered(table.name(), consumer, changes);
         delivered = upTo;
         unsaved = true;
         again = null;
-        failingSinceMillis = 0;
-        noted = null;
-        return isDue() ? save().thenApply(saved -> true) : CompletableFuture.completedFuture(true);
+        failures.clear();
+        return saveIfDue().thenApply(saved -> true);
     }
 
     private boolean isDue() {
         return parts.scheduler().nowMillis() - savedAtMillis >= SAVE_MILLIS;
     }
 
+    private CompletionStage<Void> saveIfDue() {
+        return unsaved && isDue() ? save() : CompletableFuture.completedFuture(null);
+    }
+
+    /** A deposed leader saves nothing, or its successor would skip a part of the changes that it is repeating. */
     private CompletionStage<Void> save() {
         savedAtMillis = parts.scheduler().nowMillis();
-        return write(new Command.PassChanges(table.number(), consumer.capture(), delivered))
-                .thenAccept(saved -> unsaved = false);
-    }
-
-    /** Backfills the next items after the given position into the change log. */
-    private CompletionStage<Void> record(Bytes after) {
-        Read read = consumer.wantsDeletions()
-                ? new Read.GetPlaces(table.number(), after, PLACES_MAX)
-                : new Read.GetRange(
-                        table.number(),
-                        KeyCodec.after(after),
-                        null,
-                        Read.Direction.FORWARD,
-                        ITEMS_MAX,
-                        ITEMS_MAX_BYTES);
-        KeyCodec codec = KeyCodec.of(table);
-        return parts.groups().read(group, read, true).thenCompose(reply -> switch (reply) {
-            case ReadReply.Page page ->
-                record(after, page.items().stream().map(codec::positionOf).toList(), page.lastKey());
-            case ReadReply.PlacesAre page ->
-                record(
-                        after,
-                        page.places().stream()
-                                .map(ReadReply.StampedPlace::place)
-                                .toList(),
-                        page.lastPlace());
-            // The group has split, and the new group continues from the same position. Nothing is left here.
-            case ReadReply.Moved ignored -> record(after, List.of(), null);
-            default -> CompletableFuture.completedFuture(null);
-        });
-    }
-
-    private CompletionStage<Void> record(Bytes after, List<Bytes> places, Bytes through) {
-        return write(new Command.RecordItems(table.number(), consumer.capture(), after, places, through));
-    }
-
-    private CompletionStage<Void> write(Command command) {
-        return parts.groups().write(group, command).thenAccept(Delivery::check);
+        unsaved = true;
+        if (!leadership.isHeld()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return parts.groups()
+                .write(group, new Command.PassChanges(table.number(), consumer.capture(), delivered))
+                .thenAccept(reply -> {
+                    check(reply);
+                    unsaved = false;
+                });
     }
 
     /** A dropped table is not an error, because it has no consumers left. */

@@ -6,11 +6,13 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,9 +38,19 @@ public final class DeliveryScheduler {
      *
      * @param consumersOf returns a table's consumers
      * @param leads whether this node leads a group
+     * @param terms returns this node's current leadership of a group; the results are equal within one Raft term
      */
     public record Scope(
-            Supplier<Catalogue> catalogue, Function<Table, List<ChangeConsumer>> consumersOf, IntPredicate leads) {}
+            Supplier<Catalogue> catalogue,
+            Function<Table, List<ChangeConsumer>> consumersOf,
+            IntPredicate leads,
+            IntFunction<Leadership> terms) {
+        /** A scope for groups without Raft terms. */
+        public Scope(
+                Supplier<Catalogue> catalogue, Function<Table, List<ChangeConsumer>> consumersOf, IntPredicate leads) {
+            this(catalogue, consumersOf, leads, group -> new AssumedLeadership(group, leads));
+        }
+    }
 
     private record TableGroup(int table, int group) {}
 
@@ -49,7 +61,7 @@ public final class DeliveryScheduler {
 
     // The inputs from which the deliveries were built. Confined to the scheduler's thread.
     private Catalogue catalogue;
-    private Set<Integer> led = Set.of();
+    private Set<Leadership> led = Set.of();
 
     /** Creates the worker; {@link #start} starts it. */
     public DeliveryScheduler(Parts parts, Scope scope) {
@@ -92,10 +104,10 @@ public final class DeliveryScheduler {
     /** Usually nothing has changed, so this check must be cheap regardless of the number of tables. */
     private void refresh() {
         Catalogue now = scope.catalogue().get();
-        Set<Integer> leading = IntStream.range(0, parts.groups().count())
+        Set<Leadership> leading = IntStream.range(0, parts.groups().count())
                 .filter(scope.leads())
-                .boxed()
-                .collect(Collectors.toSet());
+                .mapToObj(scope.terms())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         if (now != catalogue || !leading.equals(led)) {
             replace(wanted(now, leading));
             catalogue = now;
@@ -103,21 +115,20 @@ public final class DeliveryScheduler {
         }
         deliveries
                 .values()
-                .forEach(
-                        all -> all.stream().filter(Delivery::needsStartPosition).forEach(Delivery::wake));
+                .forEach(all -> all.stream().filter(Delivery::isWakeUpDue).forEach(Delivery::wake));
     }
 
-    private Map<TableGroup, List<Delivery>> wanted(Catalogue now, Set<Integer> leading) {
+    private Map<TableGroup, List<Delivery>> wanted(Catalogue now, Set<Leadership> leading) {
         Map<TableGroup, List<Delivery>> wanted = new HashMap<>();
         for (Table table : now.allTables()) {
             List<ChangeConsumer> consumers = table.status() == Table.Status.DELETING
                     ? List.of()
                     : scope.consumersOf().apply(now.withDeliverableSinks(table));
             if (!consumers.isEmpty()) {
-                leading.forEach(group -> wanted.put(
-                        new TableGroup(table.number(), group),
+                leading.forEach(term -> wanted.put(
+                        new TableGroup(table.number(), term.group()),
                         consumers.stream()
-                                .map(consumer -> delivery(table, group, consumer))
+                                .map(consumer -> delivery(table, term, consumer))
                                 .toList()));
             }
         }
@@ -125,16 +136,16 @@ public final class DeliveryScheduler {
     }
 
     /** Returns the existing delivery, or creates one. */
-    private Delivery delivery(Table table, int group, ChangeConsumer consumer) {
-        return deliveries.getOrDefault(new TableGroup(table.number(), group), List.of()).stream()
-                .filter(known -> known.consumer().equals(consumer))
+    private Delivery delivery(Table table, Leadership term, ChangeConsumer consumer) {
+        return deliveries.getOrDefault(new TableGroup(table.number(), term.group()), List.of()).stream()
+                .filter(known -> known.term().equals(term) && known.consumer().equals(consumer))
                 .findFirst()
-                .orElseGet(() -> begin(table, group, consumer));
+                .orElseGet(() -> begin(table, term, consumer));
     }
 
-    private Delivery begin(Table table, int group, ChangeConsumer consumer) {
+    private Delivery begin(Table table, Leadership term, ChangeConsumer consumer) {
         parts.observer().begun(table.name(), consumer);
-        return new Delivery(parts, table, group, consumer);
+        return new Delivery(parts, table, term, consumer);
     }
 
     private void replace(Map<TableGroup, List<Delivery>> after) {

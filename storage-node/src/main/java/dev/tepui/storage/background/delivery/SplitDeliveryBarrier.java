@@ -20,11 +20,13 @@ record SplitDeliveryBarrier(Groups groups, int table, String capture) {
     /**
      * Returns whether the consumer has received all changes that precede the group's own log.
      *
-     * @param passed the consumer's position in the group
+     * @param known the consumer's capture in the group
      */
-    CompletionStage<Boolean> isDelivered(int group, Position passed) {
+    CompletionStage<Boolean> isDelivered(int group, Capture known) {
         Optional<Split> origin = groups.layout().origin(group);
-        return origin.isEmpty() || passed.isAfter(Position.endOf(origin.get().index()))
+        Position passed = known.progress().passed();
+        // A capture of retained changes may start after the split in this group, and before it in the parent.
+        return origin.isEmpty() || passed.isAfter(Position.endOf(origin.get().index())) && passed.isAfter(known.from())
                 ? CompletableFuture.completedFuture(true)
                 : hasPassed(origin.get());
     }
@@ -43,7 +45,7 @@ record SplitDeliveryBarrier(Groups groups, int table, String capture) {
                     .thenCompose(page -> hasPendingChangeBefore(page, origin)
                             ? CompletableFuture.completedFuture(false)
                             // A parent without pending changes may still be waiting for its own parent.
-                            : isDelivered(origin.parent(), passed));
+                            : isDelivered(origin.parent(), known));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.sink;
 
+import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Numbers;
@@ -24,7 +25,7 @@ import java.util.Map;
  * <p>{@code subject} is the item's key as DynamoDB JSON, and {@code partitionkey} is the value of its partition key.
  * {@code sequence} increases with each change of an item. These names follow the documented CloudEvents extensions.
  * {@code tepuioriginregion} is the region that wrote the change; {@code tepuireplicated} is true if it was replicated
- * from another region.
+ * from another region. Only the items of an initial snapshot have {@code tepuisnapshot}.
  */
 final class ChangeEvents {
     private static final String TYPE = "dev.tepui.dynamodb.";
@@ -46,11 +47,11 @@ final class ChangeEvents {
     }
 
     /** Returns the event for a dead-letter target, which also names the failed destination and the reason. */
-    CloudEvent deadLetter(int group, Change change, PostOutcome.Failed reason, String url) {
+    CloudEvent deadLetter(int group, Change change, SendOutcome.Failed reason, String destination) {
         CloudEventBuilder event = builder(group, change)
-                .withExtension("tepuierrordest", printable(url))
+                .withExtension("tepuierrordest", printable(destination))
                 .withExtension("tepuierrorreason", printable(reason.reason()));
-        if (reason.status() != PostOutcome.NO_STATUS) {
+        if (reason.status() != SendOutcome.NO_STATUS) {
             event.withExtension("tepuierrorcode", reason.status());
         }
         return event.build();
@@ -75,6 +76,9 @@ final class ChangeEvents {
                 .withExtension("sequence", SequenceNumber.of(change.position()))
                 .withExtension("tepuireplicated", isReplicated)
                 .withData(JSON, record.toBytes());
+        if (change.cause() == Change.Cause.BACKFILL) {
+            event.withExtension("tepuisnapshot", true);
+        }
         return origin == null ? event : event.withExtension("tepuioriginregion", printable(origin));
     }
 

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.sink;
 
+import dev.tepui.storage.model.item.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -11,6 +12,8 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.PemTrustOptions;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -19,18 +22,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends HTTP requests with Vert.x, using a bounded connection pool for each receiver. Redirects are not followed,
- * because only the destination in the Table resource may receive the data. Response bodies are discarded.
+ * because only the destination in the Table resource may receive the data.
  */
 public final class HttpPoster implements Poster, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPoster.class);
     private static final int CONNECT_MILLIS = 5_000;
-    private static final int IDLE_SECONDS = 60;
+    private static final int KEEP_ALIVE_SECONDS = 30;
 
-    /** More than the number of groups that a node usually leads; each has one request in flight per sink. */
-    private static final int CONNECTIONS_MAX = 16;
+    /** Enough for the groups that a node usually leads; each has up to ten requests in flight per sink. */
+    private static final int CONNECTIONS_MAX = 256;
 
     private static final int WAITING_MAX = 256;
 
+    /** Up to this size, an unwanted body is read so that the connection can be reused. */
     private static final int BODY_MAX_BYTES = 64 * 1024;
 
     private final HttpClientAgent client;
@@ -38,10 +42,7 @@ public final class HttpPoster implements Poster, AutoCloseable {
     /** Creates the client; nothing is sent yet. */
     public HttpPoster(Vertx vertx) {
         client = vertx.createHttpClient(
-                new HttpClientOptions()
-                        .setConnectTimeout(CONNECT_MILLIS)
-                        .setIdleTimeout(IDLE_SECONDS)
-                        .setKeepAliveTimeout(IDLE_SECONDS / 2),
+                new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setKeepAliveTimeout(KEEP_ALIVE_SECONDS),
                 new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(WAITING_MAX));
     }
 
@@ -54,6 +55,14 @@ public final class HttpPoster implements Poster, AutoCloseable {
                 .setFollowRedirects(false)
                 .putHeader("Content-Type", post.contentType())
                 .putHeader("User-Agent", "tepui");
+        post.credentials().headers().forEach(options::putHeader);
+        if (post.credentials().authorities() != null) {
+            // Connections are pooled by these options, so none is shared with a sink that trusts other CAs.
+            options.setSslOptions(new ClientSSLOptions()
+                    .setHostnameVerificationAlgorithm("HTTPS")
+                    .setTrustOptions(new PemTrustOptions()
+                            .addCertValue(Buffer.buffer(post.credentials().authorities()))));
+        }
         AtomicReference<Exchange> exchange = new AtomicReference<>(new Exchange(null, false));
         return client.request(options)
                 .compose(request -> {
@@ -66,7 +75,8 @@ public final class HttpPoster implements Poster, AutoCloseable {
                         return Future.failedFuture(
                                 new IllegalStateException("the request timed out before it was sent"));
                     }
-                    return request.send(Buffer.buffer(post.body())).compose(response -> read(request, response));
+                    return request.send(Buffer.buffer(post.body()))
+                            .compose(response -> read(request, response, post.responseBytesMax()));
                 })
                 .timeout(post.timeoutMillis(), TimeUnit.MILLISECONDS)
                 .onFailure(failure -> {
@@ -83,24 +93,28 @@ public final class HttpPoster implements Poster, AutoCloseable {
     /** The request, once it has a connection, and whether the caller has stopped waiting for its response. */
     private record Exchange(HttpClientRequest request, boolean over) {}
 
-    private static Future<Response> read(HttpClientRequest request, HttpClientResponse response) {
-        Promise<Response> answer = Promise.promise();
-
+    private static Future<Response> read(HttpClientRequest request, HttpClientResponse response, int keptMax) {
+        Promise<Response> result = Promise.promise();
+        Buffer kept = Buffer.buffer();
         long[] length = {0};
         response.handler(part -> {
             length[0] += part.length();
-
-            if (length[0] > BODY_MAX_BYTES && answer.tryComplete(respond(response))) {
+            kept.appendBuffer(part, 0, Math.min(part.length(), keptMax - kept.length()));
+            if (length[0] > Math.max(keptMax, BODY_MAX_BYTES) && result.tryComplete(respond(response, kept))) {
                 request.reset();
             }
         });
-        response.endHandler(end -> answer.tryComplete(respond(response)));
-        response.exceptionHandler(answer::tryFail);
-        return answer.future();
+        response.endHandler(end -> result.tryComplete(respond(response, kept)));
+        response.exceptionHandler(result::tryFail);
+        return result.future();
     }
 
-    private static Response respond(HttpClientResponse response) {
-        return new Response(response.statusCode(), response.getHeader("Retry-After"));
+    private static Response respond(HttpClientResponse response, Buffer body) {
+        return new Response(
+                response.statusCode(),
+                response.getHeader("Retry-After"),
+                response.getHeader("X-Amz-Function-Error"),
+                new Bytes(body.getBytes()));
     }
 
     @Override

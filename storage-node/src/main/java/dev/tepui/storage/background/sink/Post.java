@@ -7,15 +7,31 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /**
- * An HTTP request with events, in the CloudEvents HTTP binding.
+ * An HTTP request with events.
  *
  * @param timeoutMillis the response timeout
+ * @param responseBytesMax how much of the response's body is returned
  */
-public record Post(String url, String contentType, byte[] body, long timeoutMillis) {
+public record Post(
+        String url,
+        String contentType,
+        byte[] body,
+        long timeoutMillis,
+        HttpCredentials credentials,
+        int responseBytesMax) {
     private static final EventFormat FORMAT = new JsonFormat();
     private static final String BATCH = "application/cloudevents-batch+json";
 
-    /** Creates a request with one event in structured mode, or several in batched mode. */
+    /** A request without credentials, whose response body is discarded. */
+    public Post(String url, String contentType, byte[] body, long timeoutMillis) {
+        this(url, contentType, body, timeoutMillis, HttpCredentials.NONE, 0);
+    }
+
+    Post with(HttpCredentials found) {
+        return new Post(url, contentType, body, timeoutMillis, found, responseBytesMax);
+    }
+
+    /** Creates a request with one CloudEvent in structured mode, or several in batched mode. */
     static Post of(String url, List<CloudEvent> events, boolean batched, long timeoutMillis) {
         return batched
                 ? new Post(url, BATCH, batch(events), timeoutMillis)

@@ -1,13 +1,15 @@
 package dev.tepui.storage.background.sink;
 
 import dev.tepui.storage.background.delivery.NotDeliveredException.Again;
+import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.table.StreamSink;
 
 /**
  * Decides how to continue after a failed delivery to a sink. Immutable and pure.
  *
  * <p>A rejected batch is bisected until the rejected event is found, and only that event is dead-lettered. If the
- * receiver is unavailable, the whole batch is retried with exponential backoff and eventually dead-lettered together.
+ * receiver is unavailable, the whole batch is retried with exponential backoff and eventually dead-lettered together. A
+ * function error is treated likewise, unless the sink bisects those too.
  */
 sealed interface RetryDecision {
     /** The backoff doubles from the minimum to the maximum. */
@@ -25,29 +27,26 @@ sealed interface RetryDecision {
      * The failed attempt.
      *
      * @param events the number of events sent
-     * @param changes the number of changes from which they were selected
      * @param failures the number of earlier failures
      */
-    record Attempt(int events, int changes, int failures) {}
+    record Attempt(int events, int failures) {}
 
     /** {@code jitter}, from 0 to 1, spreads the retries of deliveries that failed together. */
-    static RetryDecision of(PostOutcome.Failed outcome, Attempt attempt, StreamSink sink, double jitter) {
-        boolean hasDeadLetters = sink.endpoint().hasDeadLetters();
+    static RetryDecision of(SendOutcome.Failed outcome, Attempt attempt, StreamSink sink, double jitter) {
+        boolean isRejected = outcome instanceof SendOutcome.Rejected;
+        boolean bisects = isRejected
+                || outcome instanceof SendOutcome.FunctionError
+                        && sink.retryPolicy().bisectsOnFunctionError();
+        if (bisects && attempt.events() > 1) {
+            return new Retry(new Again(0, (attempt.events() + 1) / 2, 0));
+        }
         int failures = attempt.failures() + 1;
-        return switch (outcome) {
-            case PostOutcome.Rejected rejected
-            when attempt.events() > 1 -> new Retry(new Again(0, (attempt.changes() + 1) / 2, 0));
-            case PostOutcome.Rejected rejected when hasDeadLetters -> new Abort();
-            case PostOutcome.Rejected rejected ->
-                new Retry(new Again(pauseMillis(failures, jitter), attempt.changes(), failures));
-            case PostOutcome.Unavailable unavailable
-            when hasDeadLetters && sink.retryPolicy().isExhaustedAfter(failures) -> new Abort();
-            case PostOutcome.Unavailable unavailable ->
-                new Retry(new Again(
-                        Math.max(unavailable.retryAfterMillis(), pauseMillis(failures, jitter)),
-                        attempt.changes(),
-                        failures));
-        };
+        if (sink.endpoint().hasDeadLetters()
+                && (isRejected || sink.retryPolicy().isExhaustedAfter(failures))) {
+            return new Abort();
+        }
+        long requested = outcome instanceof SendOutcome.Unavailable unavailable ? unavailable.retryAfterMillis() : 0;
+        return new Retry(new Again(Math.max(requested, pauseMillis(failures, jitter)), attempt.events(), failures));
     }
 
     /** Returns the backoff after the given number of failures. */

@@ -2,41 +2,43 @@ package dev.tepui.storage.background.sink;
 
 import dev.tepui.storage.background.delivery.ChangeBatch;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
+import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.background.delivery.NotDeliveredException;
-import dev.tepui.storage.background.delivery.NotDeliveredException.Again;
-import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.StreamSink;
-import dev.tepui.storage.model.table.StreamSink.Endpoint;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
-import io.cloudevents.CloudEvent;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sends a table's changes to one of its sinks. Each group has one batch in flight and sends the next only after the
- * receiver has accepted it, which preserves the order of each item's changes. Failed batches are retried.
+ * Sends a table's changes to one of its sinks. Each partition key is in one batch at a time, and its next batch is sent
+ * only after the destination has accepted that one, which preserves the order of each item's changes. Failed batches
+ * are retried.
  */
 final class SinkConsumer implements ChangeConsumer {
-    private static final PostOutcome.Unavailable TOO_OLD =
-            new PostOutcome.Unavailable(PostOutcome.NO_STATUS, "older than maximumRecordAgeInSeconds", 0);
+    /** In JSON, this is about the size of Lambda's largest payload. */
+    private static final int LARGE_BATCH_BYTES = 4 << 20;
 
-    private final SinkConsumers parts;
+    /** Only Lambda events can have more changes. */
+    private static final int SMALL_BATCH_SIZE_MAX = 1_000;
+
+    private final SinkConsumers sinks;
     private final Table table;
+    private final TableSink tableSink;
     private final StreamSink sink;
     private final String capture;
-    private final ChangeEvents events;
+    private final Map<Leadership, Lanes> deliveries = new ConcurrentHashMap<>();
 
-    SinkConsumer(SinkConsumers parts, Table table, TableSink sink) {
-        this.parts = parts;
+    SinkConsumer(SinkConsumers sinks, Table table, TableSink sink) {
+        this.sinks = sinks;
         this.table = table;
+        this.tableSink = sink;
         this.sink = sink.sink();
         this.capture = ConsumerPropagationStep.captureOf(sink);
-        this.events = new ChangeEvents(table, sink.sink().selection().viewType(), parts.region());
     }
 
     @Override
@@ -56,78 +58,44 @@ final class SinkConsumer implements ChangeConsumer {
 
     @Override
     public int changesMax() {
-        return sink.batchSize();
+        return sink.batchSize() * sink.batching().parallelizationFactor();
+    }
+
+    @Override
+    public int bytesMax() {
+        return windowMillis() > 0 || sink.batchSize() > SMALL_BATCH_SIZE_MAX
+                ? LARGE_BATCH_BYTES
+                : ChangeConsumer.super.bytesMax() * sink.batching().parallelizationFactor();
+    }
+
+    @Override
+    public long windowMillis() {
+        return sink.batching().windowSeconds() * 1_000L;
+    }
+
+    @Override
+    public boolean backfillsWhileBusy() {
+        return true;
     }
 
     @Override
     public CompletionStage<Position> deliver(ChangeBatch batch) {
-        List<Change> wanted =
-                batch.changes().stream().filter(sink.selection()::includes).toList();
-        if (wanted.isEmpty()) {
-            return CompletableFuture.completedFuture(batch.upTo());
-        }
-        long now = parts.epochMillis().getAsLong();
-        List<Change> old = wanted.stream()
-                .takeWhile(change -> sink.retryPolicy().isTooOld(change.atMillis(), now))
-                .toList();
-        if (!old.isEmpty()) {
-            Position end =
-                    old.size() == wanted.size() ? batch.upTo() : old.getLast().position();
-            return abort(batch, old, TOO_OLD).thenApply(given -> end);
-        }
-        return post(sink.endpoint().target().describe(), wanted, change -> events.of(batch.group(), change))
-                .thenCompose(outcome -> switch (outcome) {
-                    case PostOutcome.Accepted taken -> CompletableFuture.completedFuture(batch.upTo());
-                    case PostOutcome.Failed failed -> failed(batch, wanted, failed);
-                });
+        // Checked inside the map's lock, so that nothing is opened after the release.
+        Lanes lanes = deliveries.computeIfAbsent(
+                batch.leadership(),
+                leadership -> leadership.isHeld() ? new Lanes(sinks.open(this, table, tableSink), leadership) : null);
+        return lanes != null
+                ? lanes.deliver(batch)
+                : CompletableFuture.failedFuture(new NotDeliveredException(
+                        Lane.NOT_LEADER.reason(),
+                        new NotDeliveredException.Again(RetryDecision.PAUSE_MIN_MILLIS, changesMax(), 0)));
     }
 
-    private CompletionStage<Position> failed(ChangeBatch batch, List<Change> wanted, PostOutcome.Failed outcome) {
-        RetryDecision.Attempt attempt =
-                new RetryDecision.Attempt(wanted.size(), batch.changes().size(), batch.failures());
-        return switch (RetryDecision.of(outcome, attempt, sink, parts.random().nextDouble())) {
-            case RetryDecision.Abort abort -> abort(batch, wanted, outcome).thenApply(given -> batch.upTo());
-            case RetryDecision.Retry(var again) ->
-                CompletableFuture.failedFuture(new NotDeliveredException(outcome.reason(), again));
-        };
-    }
-
-    /** Sends changes to the dead-letter target, or drops them if there is none. */
-    private CompletionStage<Void> abort(ChangeBatch batch, List<Change> changes, PostOutcome.Failed reason) {
-        Endpoint endpoint = sink.endpoint();
-        if (!endpoint.hasDeadLetters()) {
-            parts.observer().dropped(table.name(), sink.name(), changes.size());
-            return CompletableFuture.completedFuture(null);
+    @Override
+    public void release(Leadership leadership) {
+        if (deliveries.remove(leadership) != null) {
+            sinks.release(this);
         }
-        return post(
-                        endpoint.deadLetterUrl(),
-                        changes,
-                        change -> events.deadLetter(batch.group(), change, reason, endpoint.target().describe()))
-                .thenAccept(outcome -> {
-                    if (outcome instanceof PostOutcome.Failed failed) {
-                        int failures = batch.failures() + 1;
-                        long pause = RetryDecision.pauseMillis(
-                                failures, parts.random().nextDouble());
-                        throw new NotDeliveredException(
-                                "cannot send undeliverable records to the dead-letter target (" + reason.reason()
-                                        + "): " + failed.reason(),
-                                new Again(pause, batch.changes().size(), failures));
-                    }
-                    parts.observer().deadLettered(table.name(), sink.name(), changes.size());
-                });
-    }
-
-    private CompletionStage<PostOutcome> post(String url, List<Change> changes, Function<Change, CloudEvent> event) {
-        Post post = Post.of(
-                url,
-                changes.stream().map(event).toList(),
-                sink.batchSize() > 1,
-                sink.endpoint().timeoutSeconds() * 1_000L);
-        return parts.poster()
-                .post(post)
-                .handle((response, failure) -> failure == null
-                        ? PostOutcome.of(response, parts.epochMillis().getAsLong())
-                        : PostOutcome.of(failure));
     }
 
     /** Equal as long as the table's identity and the sink are; the table's other properties are irrelevant here. */

@@ -16,7 +16,12 @@ public record Capture(String name, Images images, Position from, Position to, Pr
         /** Changes are pushed to the consumer, and none is trimmed before delivery. */
         DELIVER,
         /** Like {@link #DELIVER}, but existing items are also delivered, as if they were put now. */
-        DELIVER_ALL
+        DELIVER_ALL,
+        /**
+         * Like {@link #DELIVER}, but starting with the changes that the open {@link #READ} capture retains, if there is
+         * one. From pool version 12.
+         */
+        DELIVER_RETAINED
     }
 
     /**
@@ -26,14 +31,14 @@ public record Capture(String name, Images images, Position from, Position to, Pr
      */
     public record Spec(String name, Images images, Use use) {}
 
-    /** Opens a capture that starts at {@code now}. */
-    static Capture open(Spec wish, Position now) {
+    /** Opens a capture of the changes after {@code from}. */
+    static Capture open(Spec wish, Position from) {
         Progress progress = switch (wish.use()) {
             case READ -> null;
-            case DELIVER -> Progress.ofChanges(now);
-            case DELIVER_ALL -> Progress.ofItemsAndChanges(now);
+            case DELIVER, DELIVER_RETAINED -> Progress.ofChanges(from);
+            case DELIVER_ALL -> Progress.ofItemsAndChanges(from);
         };
-        return new Capture(wish.name(), wish.images(), now, null, progress);
+        return new Capture(wish.name(), wish.images(), from, null, progress);
     }
 
     /** Whether changes are still captured. */

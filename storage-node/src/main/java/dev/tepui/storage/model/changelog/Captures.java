@@ -51,10 +51,19 @@ public record Captures(long version, Position trimmed, List<Capture> all) {
         }
         for (Capture.Spec wish : wishes) {
             if (find(wish.name()) == null) {
-                after.add(Capture.open(wish, now));
+                after.add(Capture.open(wish, wish.use() == Capture.Use.DELIVER_RETAINED ? trimHorizon(now) : now));
             }
         }
         return new Captures(wishesVersion, trimmed, List.copyOf(after));
+    }
+
+    /** The position after which the table's stream has all changes; {@code now} if there is no stream. */
+    private Position trimHorizon(Position now) {
+        return all.stream()
+                .filter(capture -> capture.isOpen() && capture.progress() == null)
+                .map(stream -> stream.from().isAfter(trimmed) ? stream.from() : trimmed)
+                .findFirst()
+                .orElse(now);
     }
 
     private static Capture.Spec wish(List<Capture.Spec> wishes, String name) {

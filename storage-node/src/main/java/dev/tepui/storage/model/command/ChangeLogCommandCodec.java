@@ -15,6 +15,7 @@ final class ChangeLogCommandCodec {
         case READ -> 0;
         case DELIVER -> 1;
         case DELIVER_ALL -> 2;
+        case DELIVER_RETAINED -> 3;
     });
 
     private ChangeLogCommandCodec() {}

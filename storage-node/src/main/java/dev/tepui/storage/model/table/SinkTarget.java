@@ -7,6 +7,11 @@ public sealed interface SinkTarget {
     /** Returns the destination as it is named in dead letters. It contains nothing confidential. */
     String describe();
 
+    /** Whether the destination receives Lambda events. */
+    default boolean isLambda() {
+        return this instanceof Function || this instanceof Http http && http.format() == Http.Format.LAMBDA;
+    }
+
     /**
      * An HTTP endpoint to which changes are posted.
      *

@@ -69,12 +69,6 @@ public record StreamSink(
         public boolean hasDeadLetters() {
             return deadLetterUrl != null || target instanceof SinkTarget.Kafka kafka && kafka.deadLetterTopic() != null;
         }
-
-        /** Whether the destination receives Lambda events. */
-        public boolean isLambda() {
-            return target instanceof SinkTarget.Function
-                    || target instanceof SinkTarget.Http http && http.format() == SinkTarget.Http.Format.LAMBDA;
-        }
     }
 
     /**
@@ -95,14 +89,14 @@ public record StreamSink(
             this(eventNames, viewType, false);
         }
 
-        /**
-         * Whether a change is sent. Backfill records are excluded, because they are written for other consumers and the
-         * item has not changed.
-         */
+        /** Whether a change is sent, if it matches the filter criteria. Backfill records are not changes. */
         public boolean includes(Change change) {
-            return change.cause() != Change.Cause.BACKFILL
-                    && !(localWritesOnly && change.cause() == Change.Cause.REPLICATION)
-                    && eventNames.contains(change.kind());
+            boolean isWrite = switch (change.cause()) {
+                case CLIENT, EXPIRY -> true;
+                case REPLICATION -> !localWritesOnly;
+                default -> false;
+            };
+            return isWrite && eventNames.contains(change.kind());
         }
 
         /** Returns the item images that the change log must keep. */

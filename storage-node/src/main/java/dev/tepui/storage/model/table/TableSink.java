@@ -1,13 +1,21 @@
 package dev.tepui.storage.model.table;
 
+import dev.tepui.storage.model.changelog.Capture;
+
 /**
  * A stream sink of a table with its lifecycle status, possibly being stopped.
  *
  * @param sink the requested configuration
  * @param since the version of the table's {@link Consumers} at which it started, which distinguishes it from an earlier
  *     sink of the same name
+ * @param start where it started; later changes to the configuration do not affect this
  */
-public record TableSink(StreamSink sink, long since, Status status) {
+public record TableSink(StreamSink sink, long since, Status status, StreamSink.Start start) {
+    /** A sink that starts as its configuration specifies. */
+    public TableSink(StreamSink sink, long since, Status status) {
+        this(sink, since, status, sink.start());
+    }
+
     /** How far it is. */
     public enum Status {
         /** Not all groups capture changes for it yet, or not with all required images. */
@@ -32,14 +40,23 @@ public record TableSink(StreamSink sink, long since, Status status) {
         return status == Status.ACTIVE;
     }
 
+    /** How the groups open its capture. */
+    public Capture.Use captureUse() {
+        return switch (start) {
+            case LATEST -> Capture.Use.DELIVER;
+            case TRIM_HORIZON -> Capture.Use.DELIVER_RETAINED;
+            case SNAPSHOT -> Capture.Use.DELIVER_ALL;
+        };
+    }
+
     TableSink with(Status changed) {
-        return new TableSink(sink, since, changed);
+        return new TableSink(sink, since, changed, start);
     }
 
     /** Returns this sink with a new configuration. It continues from its current position. */
     TableSink with(StreamSink changed) {
         boolean sameImages =
                 changed.selection().images().equals(sink.selection().images());
-        return new TableSink(changed, since, sameImages ? status : Status.STARTING);
+        return new TableSink(changed, since, sameImages ? status : Status.STARTING, start);
     }
 }

@@ -105,7 +105,7 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
                 .map(index -> new Capture.Spec(captureOf(index), new Images(true, true), Capture.Use.DELIVER_ALL));
         Stream<Capture.Spec> sinks = table.consumers().capturedSinks().stream()
                 .map(sink -> new Capture.Spec(
-                        captureOf(sink), sink.sink().selection().images(), Capture.Use.DELIVER));
+                        captureOf(sink), sink.sink().selection().images(), sink.captureUse()));
         // No change may be trimmed before it is archived.
         Stream<Capture.Spec> archives = table.consumers().archives().wanted().stream()
                 .map(archive -> new Capture.Spec(captureOf(archive), new Images(false, true), Capture.Use.DELIVER));

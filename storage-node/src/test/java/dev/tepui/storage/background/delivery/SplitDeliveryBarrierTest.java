@@ -32,7 +32,7 @@ class SplitDeliveryBarrierTest {
                 .captures()
                 .find(CAPTURE);
         return new SplitDeliveryBarrier(groups, TABLE, CAPTURE)
-                .isDelivered(group, capture.progress().passed())
+                .isDelivered(group, capture)
                 .toCompletableFuture()
                 .join();
     }

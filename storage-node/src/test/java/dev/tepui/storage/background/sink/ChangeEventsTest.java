@@ -2,6 +2,7 @@ package dev.tepui.storage.background.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.ChangeCodec;
@@ -103,9 +104,9 @@ class ChangeEventsTest {
     @Test
     void shouldIncludeTheReasonInADeadLetter() throws IOException {
         CloudEvent rejected = events.deadLetter(
-                3, MODIFY, new PostOutcome.Rejected(422, "HTTP 422: no\nsuch state"), "http://shop/in");
+                3, MODIFY, new SendOutcome.Rejected(422, "HTTP 422: no\nsuch state"), "http://shop/in");
         CloudEvent old = events.deadLetter(
-                3, EXPIRY, new PostOutcome.Unavailable(PostOutcome.NO_STATUS, "too old", 0), "http://shop");
+                3, EXPIRY, new SendOutcome.Unavailable(SendOutcome.NO_STATUS, "too old", 0), "http://shop");
 
         compare(
                 "dead-letters.json",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.background.sink.destination.SendOutcome;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -70,8 +71,8 @@ class HttpPosterTest {
                 .putHeader("Retry-After", "7")
                 .end("card=4111");
 
-        assertThat(PostOutcome.of(post(5_000).join(), 0))
-                .isEqualTo(new PostOutcome.Unavailable(503, "HTTP 503", 7_000));
+        assertThat(HttpOutcomes.of(post(5_000).join(), 0))
+                .isEqualTo(new SendOutcome.Unavailable(503, "HTTP 503", 7_000));
     }
 
     /** Only the destination in the Table resource may receive the data. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.background.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.delivery.NotDeliveredException.Again;
+import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
@@ -10,52 +11,51 @@ import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
 class RetryDecisionTest {
-    private static final PostOutcome.Failed REJECTED = new PostOutcome.Rejected(400, "HTTP 400");
-    private static final PostOutcome.Failed DOWN = new PostOutcome.Unavailable(503, "HTTP 503", 0);
+    private static final SendOutcome.Failed REJECTED = new SendOutcome.Rejected(400, "HTTP 400");
+    private static final SendOutcome.Failed DOWN = new SendOutcome.Unavailable(503, "HTTP 503", 0);
 
     @Test
     void shouldBisectToFindTheRejectedEvent() {
-        assertThat(decide(REJECTED, new RetryDecision.Attempt(100, 100, 4), sink(null, -1)))
+        assertThat(decide(REJECTED, new RetryDecision.Attempt(100, 4), sink(null, -1)))
                 .isEqualTo(new RetryDecision.Retry(new Again(0, 50, 0)));
-        assertThat(decide(REJECTED, new RetryDecision.Attempt(2, 3, 0), sink("http://letters", 0)))
-                .isEqualTo(new RetryDecision.Retry(new Again(0, 2, 0)));
+        assertThat(decide(REJECTED, new RetryDecision.Attempt(2, 0), sink("http://letters", 0)))
+                .isEqualTo(new RetryDecision.Retry(new Again(0, 1, 0)));
     }
 
-    /** The other changes of the batch are not sent. */
     @Test
     void shouldDeadLetterOnlyTheRejectedEvent() {
-        assertThat(decide(REJECTED, new RetryDecision.Attempt(1, 7, 0), sink("http://letters", -1)))
+        assertThat(decide(REJECTED, new RetryDecision.Attempt(1, 0), sink("http://letters", -1)))
                 .isEqualTo(new RetryDecision.Abort());
     }
 
     @Test
     void shouldStallWithoutADeadLetterTarget() {
-        assertThat(decide(REJECTED, new RetryDecision.Attempt(1, 7, 2), sink(null, -1)))
-                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.pauseMillis(3, 0.5), 7, 3)));
+        assertThat(decide(REJECTED, new RetryDecision.Attempt(1, 2), sink(null, -1)))
+                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.pauseMillis(3, 0.5), 1, 3)));
     }
 
     @Test
     void shouldRetryTheSameBatchWithoutAResponse() {
-        assertThat(decide(DOWN, new RetryDecision.Attempt(80, 100, 0), sink("http://letters", -1)))
-                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.pauseMillis(1, 0.5), 100, 1)));
+        assertThat(decide(DOWN, new RetryDecision.Attempt(80, 0), sink("http://letters", -1)))
+                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.pauseMillis(1, 0.5), 80, 1)));
     }
 
     @Test
     void shouldAbortAfterTheConfiguredRetries() {
         StreamSink sink = sink("http://letters", 2);
 
-        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 1, 0), sink)).isInstanceOf(RetryDecision.Retry.class);
-        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 1, 1), sink)).isInstanceOf(RetryDecision.Retry.class);
-        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 1, 2), sink)).isEqualTo(new RetryDecision.Abort());
-        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 1, 0), sink("http://letters", 0)))
+        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 0), sink)).isInstanceOf(RetryDecision.Retry.class);
+        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 1), sink)).isInstanceOf(RetryDecision.Retry.class);
+        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 2), sink)).isEqualTo(new RetryDecision.Abort());
+        assertThat(decide(DOWN, new RetryDecision.Attempt(1, 0), sink("http://letters", 0)))
                 .isEqualTo(new RetryDecision.Abort());
     }
 
     @Test
     void shouldWaitAsLongAsTheReceiverRequests() {
-        PostOutcome.Failed busy = new PostOutcome.Unavailable(429, "HTTP 429", 60_000);
+        SendOutcome.Failed busy = new SendOutcome.Unavailable(429, "HTTP 429", 60_000);
 
-        assertThat(decide(busy, new RetryDecision.Attempt(1, 1, 0), sink(null, -1)))
+        assertThat(decide(busy, new RetryDecision.Attempt(1, 0), sink(null, -1)))
                 .isEqualTo(new RetryDecision.Retry(new Again(60_000, 1, 1)));
     }
 
@@ -68,7 +68,7 @@ class RetryDecisionTest {
         assertThat(RetryDecision.pauseMillis(Integer.MAX_VALUE, 0)).isEqualTo(15_000);
     }
 
-    private static RetryDecision decide(PostOutcome.Failed outcome, RetryDecision.Attempt attempt, StreamSink sink) {
+    private static RetryDecision decide(SendOutcome.Failed outcome, RetryDecision.Attempt attempt, StreamSink sink) {
         return RetryDecision.of(outcome, attempt, sink, 0.5);
     }
 

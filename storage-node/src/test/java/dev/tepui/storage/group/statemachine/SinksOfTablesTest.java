@@ -66,7 +66,7 @@ class SinksOfTablesTest {
         declare(sink("shop", "http://other"));
 
         assertThat(ConsumerPropagationStep.captureOf(sink(now(), "shop"))).isEqualTo(capture);
-        assertThat(sink(now(), "shop").sink().endpoint().url()).isEqualTo("http://other");
+        assertThat(sink(now(), "shop").sink().endpoint().target().describe()).isEqualTo("http://other");
         assertThat(now().consumers().version()).as("groups need not know").isEqualTo(version);
     }
 

@@ -83,7 +83,7 @@ class SinksJsonTest {
             delimiter = '|',
             value = {
                 "{'name':'Shop','url':'http://a'}                                 | lower-case",
-                "{'name':'shop'}                                                  | stream sink shop has no url",
+                "{'name':'shop'}                                                  | shop must have exactly one",
                 "{'name':'shop','url':'ftp://a'}                                  | url must be an http or https URL",
                 "{'name':'shop','url':'http://user:word@a'}                       | without user name",
                 "{'name':'shop','url':'http:///x'}                                | url",

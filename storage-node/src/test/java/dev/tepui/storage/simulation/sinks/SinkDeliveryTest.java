@@ -175,7 +175,7 @@ class SinkDeliveryTest {
     }
 
     private static String url(StreamSink sink) {
-        return sink.endpoint().url();
+        return sink.endpoint().target().describe();
     }
 
     private static String letters(StreamSink sink) {

@@ -37,14 +37,13 @@ public interface Destination {
      * Makes one attempt to write changes to the destination's own dead-letter target. It is called only if the sink has
      * a dead-letter target that is not a URL. Every outcome other than {@code Accepted} is retried.
      */
-    default CompletionStage<SendOutcome> deadLetter(
-            Leadership from, List<Change> changes, SendOutcome.Failed reason) {
+    default CompletionStage<SendOutcome> deadLetter(Leadership from, List<Change> changes, SendOutcome.Failed reason) {
         throw new UnsupportedOperationException("this destination has no dead-letter target of its own");
     }
 
     /**
-     * Releases the destination, because the sink was changed or removed, or the member leads no group any more. No call
-     * follows. Attempts in flight may complete with any outcome that is true.
+     * Releases the destination, because the sink was changed or removed, or the member leads no group any more. No
+     * leadership is held any more. Attempts in flight may complete with any outcome that is true.
      */
     default void close() {}
 }

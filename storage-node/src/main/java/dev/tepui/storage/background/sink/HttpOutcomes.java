@@ -1,5 +1,9 @@
 package dev.tepui.storage.background.sink;
 
+import dev.tepui.storage.background.sink.destination.SendOutcome;
+import dev.tepui.storage.background.sink.destination.SendOutcome.Accepted;
+import dev.tepui.storage.background.sink.destination.SendOutcome.Rejected;
+import dev.tepui.storage.background.sink.destination.SendOutcome.Unavailable;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
@@ -13,47 +17,22 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
-/** The classified result of an attempt to post events to a sink. Immutable and pure. */
-sealed interface PostOutcome {
-    /** The status value for an attempt without a response. */
-    int NO_STATUS = 0;
-
-    /** The receiver accepted the events. */
-    record Accepted() implements PostOutcome {}
-
-    /** The receiver did not accept the events. */
-    sealed interface Failed extends PostOutcome {
-        /** The HTTP status, or {@link #NO_STATUS}. */
-        int status();
-
-        /** Appears in the Table's status, events and logs, so it never contains data from the receiver. */
-        String reason();
-    }
-
-    /** The receiver rejected the events; a retry cannot succeed. */
-    record Rejected(int status, String reason) implements Failed {}
-
-    /**
-     * A transient failure; a retry may succeed.
-     *
-     * @param retryAfterMillis the delay that the receiver requested; 0 if it specified none
-     */
-    record Unavailable(int status, String reason, long retryAfterMillis) implements Failed {}
-
+/** Classifies the results of HTTP requests to a sink. Pure. */
+final class HttpOutcomes {
     /**
      * Client errors that are unrelated to the events: those that Knative's data plane retries, and Too Early (RFC
      * 8470).
      */
-    Set<Integer> RETRYABLE = Set.of(404, 408, 409, 425, 429);
+    private static final Set<Integer> RETRYABLE = Set.of(404, 408, 409, 425, 429);
 
-    int TOO_MANY_REQUESTS = 429;
-    int SERVICE_UNAVAILABLE = 503;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVICE_UNAVAILABLE = 503;
 
     /** Upper bound for a receiver's Retry-After. */
-    long RETRY_AFTER_MAX_MILLIS = 600_000;
+    private static final long RETRY_AFTER_MAX_MILLIS = 600_000;
 
     /** Failures whose messages cannot contain what the receiver sent. Those of HTTP and TLS decoders can. */
-    List<Class<?>> SAFE_MESSAGES = List.of(
+    private static final List<Class<?>> SAFE_MESSAGES = List.of(
             SocketException.class,
             UnknownHostException.class,
             TimeoutException.class,
@@ -61,8 +40,38 @@ sealed interface PostOutcome {
             CertPathBuilderException.class,
             CertificateException.class);
 
+    /** With credentials, these report a problem of the credentials and not of the events. */
+    private static final Set<Integer> DENIED = Set.of(401, 403);
+
+    /** The statuses with which servers in front of a function report that it crashed or threw an error. */
+    private static final Set<Integer> FUNCTION_FAILED = Set.of(500, 502);
+
+    private static final int CONTENT_TOO_LARGE = 413;
+
+    private HttpOutcomes() {}
+
+    /** Classifies the response to a request with credentials. */
+    static SendOutcome ofAuthenticated(Poster.Response response, long nowMillis) {
+        int status = response.status();
+        return DENIED.contains(status) ? new Unavailable(status, "HTTP " + status, 0) : of(response, nowMillis);
+    }
+
+    /**
+     * Reclassifies the outcome of a request with a Lambda event. A handler cannot reject events with a status, and the
+     * Runtime Interface Emulator responds with 400 while it is busy.
+     */
+    static SendOutcome forFunction(SendOutcome outcome) {
+        return switch (outcome) {
+            case Rejected(int status, String reason)
+            when status != CONTENT_TOO_LARGE -> new Unavailable(status, reason, 0);
+            case Unavailable failed
+            when FUNCTION_FAILED.contains(failed.status()) -> new SendOutcome.FunctionError(failed.reason());
+            default -> outcome;
+        };
+    }
+
     /** Classifies a response; {@code nowMillis} is the current time. */
-    static PostOutcome of(Poster.Response response, long nowMillis) {
+    static SendOutcome of(Poster.Response response, long nowMillis) {
         int status = response.status();
         if (status / 100 == 2) {
             return new Accepted();
@@ -76,14 +85,14 @@ sealed interface PostOutcome {
     }
 
     /** Classifies a failure without a response. */
-    static PostOutcome of(Throwable failure) {
+    static Unavailable of(Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         String message = cause.getMessage();
         boolean isSafe = message != null && SAFE_MESSAGES.stream().anyMatch(type -> type.isInstance(cause));
         if (isSafe) {
-            return new Unavailable(NO_STATUS, message, 0);
+            return new Unavailable(message);
         }
-        return new Unavailable(NO_STATUS, cause instanceof SSLException ? "TLS error" : "no valid HTTP response", 0);
+        return new Unavailable(cause instanceof SSLException ? "TLS error" : "no valid HTTP response");
     }
 
     /** Seconds, or a date; 0 when it is neither. Source: RFC 9110, section 10.2.3. */
