@@ -13,6 +13,7 @@ import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
 import dev.tepui.storage.background.delivery.IndexConsumer;
+import dev.tepui.storage.background.delivery.RaftLeadership;
 import dev.tepui.storage.background.importexport.ImportExportContext;
 import dev.tepui.storage.background.job.AttemptJournal;
 import dev.tepui.storage.background.job.CrashGuard;
@@ -160,7 +161,11 @@ public final class BackgroundWork implements AutoCloseable {
         regions = new RegionWork(pool, scheduler, executor, parts.regions());
         deliveries = new DeliveryScheduler(
                 new DeliveryScheduler.Parts(groups, scheduler, executor, parts.observer()),
-                new DeliveryScheduler.Scope(tables::current, table -> consumers(parts, table), pool::leads));
+                new DeliveryScheduler.Scope(
+                        tables::current,
+                        table -> consumers(parts, table),
+                        pool::leads,
+                        group -> RaftLeadership.of(pool.consensus(), group)));
         expiryIndexing = new ExpiryIndexer(groups, tables::current, pool::leads, scheduler);
         timeMarking = new TimeMarker(new TimeMarker.Parts(
                 groups, tables::current, pool::leads, pool.clock()::millis, pool.placements()::poolVersion, scheduler));

@@ -54,7 +54,6 @@ import io.prometheus.client.CollectorRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.File;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -238,12 +237,8 @@ public final class Node implements AutoCloseable {
     }
 
     private SinkConsumers sinks() {
-        return new SinkConsumers(
-                closing.add(new HttpPoster(vertx)),
-                configuration.region(),
-                pool.clock()::millisOrZero,
-                new SecureRandom(),
-                deliveryMetrics);
+        return new SinkWiring(closing.add(new HttpPoster(vertx)), lambda.destinations(), credentials)
+                .consumers(configuration.region(), pool.clock()::millisOrZero, deliveryMetrics);
     }
 
     private ResourcePressure.Volume dataVolume() {

@@ -61,6 +61,11 @@ public interface Replica {
     /** Returns whether this replica believes that it is the leader. */
     boolean isLeader();
 
+    /** Returns the term in which this replica believes that it is the leader, or 0 if it does not. */
+    default long leaderTerm() {
+        return isLeader() ? status().term() : 0;
+    }
+
     /** The replica's state for readiness, metrics and the admin API. */
     Status status();
 

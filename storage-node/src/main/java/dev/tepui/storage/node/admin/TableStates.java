@@ -10,7 +10,6 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
-import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
@@ -192,7 +191,7 @@ public final class TableStates {
         CompletionStage<List<AdminJson.IndexState>> indexes =
                 all(table.consumers().indexes().all(), index -> indexState(table, index));
         CompletionStage<List<SinkState>> sinks =
-                all(table.consumers().sinks().wanted(), sink -> sinkState(table, sink));
+                all(table.consumers().sinks().wanted(), sink -> SinkState.of(groups, table, sink, this::ageSeconds));
         CompletionStage<List<ReplicaState>> replicas =
                 all(table.consumers().replicas().all(), replica -> ReplicaState.of(groups, table, replica));
         return TableExpiry.of(groups, table, parts.poolMillis().get())
@@ -210,11 +209,6 @@ public final class TableStates {
                                         scaling,
                                         policies,
                                         others))))));
-    }
-
-    private CompletionStage<SinkState> sinkState(Table table, TableSink sink) {
-        return Backlog.of(groups, table.number(), ConsumerPropagationStep.captureOf(sink))
-                .thenApply(backlog -> new SinkState(sink, ageSeconds(backlog), backlog.failure()));
     }
 
     /** Returns 0 while the pool's time is unknown. */

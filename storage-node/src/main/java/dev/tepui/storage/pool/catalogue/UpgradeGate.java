@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.InsightsSettings;
+import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableChange.IndexChange;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -26,6 +27,10 @@ final class UpgradeGate {
             new Reply.Rejected(Kind.VALIDATION, "A stream sink can set localWritesOnly" + UPGRADED);
     private static final Reply.Rejected MIGRATION =
             new Reply.Rejected(Kind.VALIDATION, "Live migration becomes available" + UPGRADED);
+    private static final Reply.Rejected SINK_INTEGRATIONS = new Reply.Rejected(
+            Kind.VALIDATION,
+            "Function and Kafka sinks, and a stream sink's credentials, filters, batching and starting position,"
+                    + " become available" + UPGRADED);
     private static final Reply.Rejected INSIGHTS = new Reply.Rejected(Kind.VALIDATION, InsightsSettings.NEEDS_UPGRADE);
     private static final Reply.Rejected BACKUPS = new Reply.Rejected(
             Kind.BACKUPS_UNAVAILABLE, "Tables can be backed up and restored" + UPGRADED + ". Please retry later");
@@ -39,6 +44,10 @@ final class UpgradeGate {
             when poolVersion < PoolVersion.INTEGRATIONS && declare.migration() != null -> MIGRATION;
             case Command.DeclareTable declare
             when poolVersion < PoolVersion.DISASTER_RECOVERY && hasLocalSink(declare) -> LOCAL_SINKS;
+            case Command.DeclareTable declare
+            when poolVersion < PoolVersion.INTEGRATIONS
+                    && declare.sinks() != null
+                    && declare.sinks().stream().anyMatch(StreamSink::usesIntegrations) -> SINK_INTEGRATIONS;
             case Command.DeclareTable declare -> rejection(declare.definition().options(), poolVersion);
             case Command.DeclareScaledTable declare -> rejection(declare.table(), poolVersion);
             case Command.ChangeTable change -> rejection(change.change(), poolVersion);

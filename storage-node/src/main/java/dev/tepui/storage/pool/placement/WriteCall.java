@@ -61,6 +61,11 @@ final class WriteCall extends RoutedCall<Reply> {
             });
             return;
         }
+        if (command instanceof Command.PassChanges) {
+            // The new leader may be repeating these changes, and nothing may overtake or trim them meanwhile.
+            fail(isUncertain(), "only the group's leader saves a delivery position");
+            return;
+        }
         String target = nextTarget(number);
         if (target == null) {
             retry(false, "no leader");

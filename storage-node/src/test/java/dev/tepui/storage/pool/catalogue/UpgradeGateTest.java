@@ -65,6 +65,24 @@ class UpgradeGateTest {
     }
 
     @Test
+    void shouldDeclareNoSinkWithASnapshotWhileAMemberCouldNotReadIt() {
+        StreamSink sink = new StreamSink(
+                "mail",
+                new StreamSink.Endpoint("http://mail", 10, null),
+                1,
+                new StreamSink.Selection(Set.of(Change.Kind.INSERT), ViewType.KEYS_ONLY),
+                new StreamSink.RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED),
+                StreamSink.Batching.IMMEDIATE,
+                StreamSink.Start.SNAPSHOT);
+        Command.DeclareTable declared = new Command.DeclareTable(PLAIN, List.of(sink), null, "id", 1);
+
+        assertThat(UpgradeGate.rejection(new Command.BeginJob(null, declared), PoolVersion.BULK_OPERATIONS)
+                        .message())
+                .contains("starting position");
+        assertThat(UpgradeGate.rejection(declared, PoolVersion.INTEGRATIONS)).isNull();
+    }
+
+    @Test
     void shouldWriteNoVectorIndexWhileAMemberCouldNotReadIt() {
         Command.DeclareTable declared = declare(PLAIN.withVectorIndexes(List.of(NEAREST)));
         Stream.of(

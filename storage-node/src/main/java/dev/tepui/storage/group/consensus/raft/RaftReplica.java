@@ -186,6 +186,11 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     }
 
     @Override
+    public long leaderTerm() {
+        return stopped ? 0 : leadTerm;
+    }
+
+    @Override
     public Status status() {
         State state = node.getNodeState();
         if (stopped || machine.failure() != null || !state.isActive()) {
