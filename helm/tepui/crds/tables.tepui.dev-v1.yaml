@@ -1356,7 +1356,7 @@ spec:
                   x-kubernetes-validations:
                   - message: "a stream sink must specify exactly one of url, function\
                       \ and kafka"
-                    rule: "[has(self.url), has(self.function), has(self.kafka)].exists_one(given,\
+                    rule: "[has(self.url), has(self.__function__), has(self.kafka)].exists_one(given,\
                       \ given)"
                   - fieldPath: ".url"
                     message: "url must be an http or https URL with a host, and without\
@@ -1370,7 +1370,7 @@ spec:
                   - fieldPath: ".credentialsSecretName"
                     message: "credentialsSecretName is not allowed with function,\
                       \ because the operator generates the Secret of a function"
-                    rule: "!has(self.function) || !has(self.credentialsSecretName)"
+                    rule: "!has(self.__function__) || !has(self.credentialsSecretName)"
                   - fieldPath: ".deadLetterUrl"
                     message: "deadLetterUrl must be an http or https URL with a host,\
                       \ and without credentials or a fragment"
@@ -1398,25 +1398,25 @@ spec:
                     message: "functionResponseTypes requires function, or url with\
                       \ the format Lambda"
                     rule: "!has(self.functionResponseTypes) || size(self.functionResponseTypes)\
-                      \ == 0 || has(self.function) || has(self.format) && self.format\
+                      \ == 0 || has(self.__function__) || has(self.format) && self.format\
                       \ == 'Lambda'"
                   - fieldPath: ".bisectBatchOnFunctionError"
                     message: "bisectBatchOnFunctionError requires function, or url\
                       \ with the format Lambda"
                     rule: "!has(self.bisectBatchOnFunctionError) || !self.bisectBatchOnFunctionError\
-                      \ || has(self.function) || has(self.format) && self.format ==\
-                      \ 'Lambda'"
+                      \ || has(self.__function__) || has(self.format) && self.format\
+                      \ == 'Lambda'"
                   - fieldPath: ".batchSize"
                     message: "batchSize above 1000 requires function, or url with\
                       \ the format Lambda"
-                    rule: "!has(self.batchSize) || self.batchSize <= 1000 || has(self.function)\
+                    rule: "!has(self.batchSize) || self.batchSize <= 1000 || has(self.__function__)\
                       \ || has(self.format) && self.format == 'Lambda'"
                   - fieldPath: ".timeoutSeconds"
                     message: "timeoutSeconds above 300 requires function, or url with\
                       \ the format Lambda"
                     rule: "!has(self.timeoutSeconds) || self.timeoutSeconds <= 300\
-                      \ || has(self.function) || has(self.format) && self.format ==\
-                      \ 'Lambda'"
+                      \ || has(self.__function__) || has(self.format) && self.format\
+                      \ == 'Lambda'"
                   - fieldPath: ".initialSnapshot"
                     message: "initialSnapshot cannot be combined with the startingPosition\
                       \ TRIM_HORIZON, because the snapshot already reflects all earlier\
@@ -3632,7 +3632,7 @@ spec:
         - fieldPath: ".spec.streamSinks"
           message: "the names of the resource and of a sink with function must have\
             \ at most 244 characters together, because they form the name of a Secret"
-          rule: "!has(self.spec.streamSinks) || self.spec.streamSinks.all(s, !has(s.function)\
+          rule: "!has(self.spec.streamSinks) || self.spec.streamSinks.all(s, !has(s.__function__)\
             \ || size(self.metadata.name) + size(s.name) <= 244)"
         - fieldPath: ".spec.migration"
           message: "migration cannot be removed before the cutover, because the table\

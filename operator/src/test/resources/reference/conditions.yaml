@@ -217,6 +217,7 @@ reasons:
     see: pools.md#conditions
   SecretUnusable:
     StoragePool: CredentialsInvalid=True
+    Table: CredentialsInvalid=True
     action: Correct the Secret as the message describes.
     see: security.md#access-keys
   Degraded:

@@ -10,13 +10,16 @@ import dev.tepui.crd.v1alpha1.SinkKafka;
 import dev.tepui.crd.v1alpha1.StreamSink;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 
-/** Adds validation rules for the stream sinks of a Table. The storage node applies the same checks. */
+/**
+ * Adds validation rules for the stream sinks of a Table. The storage node applies the same checks. CEL reserves the
+ * word {@code function}, so rules must write that field as {@code __function__}.
+ */
 final class SinkSchema {
     /** A DNS subdomain, as Kubernetes requires for the name of a Secret. */
     private static final String SECRET_NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";
 
     private static final String TOPIC = "^[a-zA-Z0-9._-]+$";
-    private static final String RUNS_LAMBDA = "has(self.function) || has(self.format) && self.format == 'Lambda'";
+    private static final String RUNS_LAMBDA = "has(self.__function__) || has(self.format) && self.format == 'Lambda'";
     private static final String HAS_TOPIC = "has(self.kafka) && has(self.kafka.deadLetterTopic)";
 
     private SinkSchema() {}
@@ -33,7 +36,7 @@ final class SinkSchema {
         addRules(
                 root,
                 rule(
-                                "!has(self.spec.streamSinks) || self.spec.streamSinks.all(s, !has(s.function)"
+                                "!has(self.spec.streamSinks) || self.spec.streamSinks.all(s, !has(s.__function__)"
                                         + " || size(self.metadata.name) + size(s.name) <= 244)",
                                 "the names of the resource and of a sink with function must have at most 244"
                                         + " characters together, because they form the name of a Secret")
@@ -92,7 +95,7 @@ final class SinkSchema {
         addRules(
                 sink,
                 rule(
-                        "[has(self.url), has(self.function), has(self.kafka)].exists_one(given, given)",
+                        "[has(self.url), has(self.__function__), has(self.kafka)].exists_one(given, given)",
                         "a stream sink must specify exactly one of url, function and kafka"),
                 url("url"),
                 rule(
@@ -100,7 +103,7 @@ final class SinkSchema {
                                 "format requires url. For a Kafka sink, set kafka.format instead")
                         .pointingAt("format"),
                 rule(
-                                "!has(self.function) || !has(self.credentialsSecretName)",
+                                "!has(self.__function__) || !has(self.credentialsSecretName)",
                                 "credentialsSecretName is not allowed with function, because the operator generates"
                                         + " the Secret of a function")
                         .pointingAt("credentialsSecretName"));

@@ -146,7 +146,9 @@ final class CelRules {
     private static Object javaValue(JsonNode value, Node schema) {
         if (value.isObject()) {
             Map<String, Object> map = new HashMap<>();
-            value.properties().forEach(p -> map.put(p.getKey(), javaValue(p.getValue(), child(schema, p.getKey()))));
+            value.properties()
+                    .forEach(p ->
+                            map.put(CelTypes.escaped(p.getKey()), javaValue(p.getValue(), child(schema, p.getKey()))));
             return map;
         }
         if (value.isArray()) {

@@ -32,11 +32,16 @@ final class CelTypes implements CelTypeProvider {
         };
     }
 
+    /** The name of a field in a rule. Of the words that CEL reserves, the schemas use only these. */
+    static String escaped(String field) {
+        return field.equals("function") || field.equals("namespace") ? "__" + field + "__" : field;
+    }
+
     private CelType struct(JsonNode schema, String path) {
         Map<String, CelType> fields = new HashMap<>();
         schema.get("properties")
                 .properties()
-                .forEach(p -> fields.put(p.getKey(), of(p.getValue(), path + "." + p.getKey())));
+                .forEach(p -> fields.put(escaped(p.getKey()), of(p.getValue(), path + "." + p.getKey())));
         if (path.equals("root")) {
             fields.put("metadata", named("root.metadata", Map.of("name", SimpleType.STRING)));
         }

@@ -8,6 +8,7 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.nodeclient.TableState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +24,7 @@ import java.util.Optional;
  *     is being deleted
  * @param clusterZones the cluster's zones that can host a pool, best first; read only if a default pool must be created
  * @param origin the source of a missing table's items, or of its restore in place; empty if the pool needs none
+ * @param secretProblems why members do not receive a Secret that the Table references, by the name of the Secret
  */
 public record ObservedTable(
         Table table,
@@ -33,7 +35,8 @@ public record ObservedTable(
         ConflictingTables conflicts,
         boolean namespaceTerminating,
         List<String> clusterZones,
-        Optional<RestoreOrigin> origin) {
+        Optional<RestoreOrigin> origin,
+        Map<String, String> secretProblems) {
 
     public String uid() {
         return table.getMetadata().getUid();
@@ -59,7 +62,31 @@ public record ObservedTable(
     /** Returns a copy with a different restore origin. */
     public ObservedTable with(Optional<RestoreOrigin> other) {
         return new ObservedTable(
-                table, poolNames, pool, access, inPool, conflicts, namespaceTerminating, clusterZones, other);
+                table,
+                poolNames,
+                pool,
+                access,
+                inPool,
+                conflicts,
+                namespaceTerminating,
+                clusterZones,
+                other,
+                secretProblems);
+    }
+
+    /** Returns a copy with the problems of its Secrets. */
+    public ObservedTable withSecretProblems(Map<String, String> problems) {
+        return new ObservedTable(
+                table,
+                poolNames,
+                pool,
+                access,
+                inPool,
+                conflicts,
+                namespaceTerminating,
+                clusterZones,
+                origin,
+                problems);
     }
 
     public String tableName() {

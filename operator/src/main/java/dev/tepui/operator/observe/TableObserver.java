@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Observes the state of a Table: its pool from the informer cache, and the table from the pool's admin API. */
@@ -74,7 +75,7 @@ public final class TableObserver {
         ConflictingTables namesakes = conflictingTables(table, inPool, context);
         Optional<RestoreOrigin> origin = inPool.flatMap(response -> RestoreOrigin.of(
                 table, response, new LiveSources(names.namespace(), context.getClient(), nodes, access.orElseThrow())));
-        return new ObservedTable(table, names, pool, access, inPool, namesakes, namespaceGoes, zones, origin);
+        return new ObservedTable(table, names, pool, access, inPool, namesakes, namespaceGoes, zones, origin, Map.of());
     }
 
     /** How to reach a pool's members; empty while it has no token. */

@@ -38,7 +38,7 @@ public final class SupportedSinks {
     static ArrayNode of(ObservedTable observed, ArrayNode wanted, List<TableState.Sink> present) {
         ArrayNode supported = wanted.arrayNode();
         for (JsonNode sink : wanted) {
-            if (unsupportedSettings(observed, sink).findAny().isPresent()) {
+            if (unsupportedSettings(observed, sink).findAny().isPresent() || hasUnusableRuntimeSecret(observed, sink)) {
                 present.stream()
                         .filter(old -> old.name().equals(sink.path("name").asText()))
                         .forEach(old -> supported.add(old.definition()));
@@ -51,11 +51,21 @@ public final class SupportedSinks {
 
     /** The names of the sink settings in the spec that the pool does not support yet, sorted. */
     public static List<String> unsupportedSettings(ObservedTable observed) {
-        return SinkDefinitions.of(observed.table().getSpec()).stream()
-                .flatMap(ArrayNode::valueStream)
+        return sinksOf(observed)
                 .flatMap(sink -> unsupportedSettings(observed, sink))
                 .distinct()
                 .sorted()
+                .toList();
+    }
+
+    /**
+     * The names of the function sinks that stay as they are because of a problem with their Secret. It may belong to
+     * another sink, whose function would then receive this table's changes.
+     */
+    public static List<String> withUnusableRuntimeSecret(ObservedTable observed) {
+        return sinksOf(observed)
+                .filter(sink -> hasUnusableRuntimeSecret(observed, sink))
+                .map(sink -> sink.path("name").asText())
                 .toList();
     }
 
@@ -77,9 +87,20 @@ public final class SupportedSinks {
                         .isEmpty());
     }
 
+    private static Stream<JsonNode> sinksOf(ObservedTable observed) {
+        return SinkDefinitions.of(observed.table().getSpec()).stream().flatMap(ArrayNode::valueStream);
+    }
+
+    private static boolean hasUnusableRuntimeSecret(ObservedTable observed, JsonNode sink) {
+        return sink.has("function") && observed.secretProblems().containsKey(runtimeSecret(observed, sink));
+    }
+
     private static ObjectNode withRuntimeSecret(ObservedTable observed, JsonNode sink) {
-        String secret = SinkDefinitions.runtimeSecretName(
+        return sink.<ObjectNode>deepCopy().put("credentialsSecretName", runtimeSecret(observed, sink));
+    }
+
+    private static String runtimeSecret(ObservedTable observed, JsonNode sink) {
+        return SinkDefinitions.runtimeSecretName(
                 observed.table().getMetadata().getName(), sink.path("name").asText());
-        return sink.<ObjectNode>deepCopy().put("credentialsSecretName", secret);
     }
 }

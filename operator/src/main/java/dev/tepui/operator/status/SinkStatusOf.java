@@ -36,6 +36,17 @@ final class SinkStatusOf {
                                 + " it."));
     }
 
+    /** Reports function sinks that wait for their Secret; empty if there are none. */
+    static Optional<Advice> awaitingSecret(ObservedTable observed) {
+        List<String> names = SupportedSinks.withUnusableRuntimeSecret(observed);
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Advice(
+                        ConditionReason.FIELD_WITHOUT_EFFECT,
+                        "streamSinks: the sink " + String.join(", ", names) + " is created or changed when its Secret"
+                                + " is usable; see the condition CredentialsInvalid."));
+    }
+
     /** No facts when there are no sinks. */
     static List<Fact> facts(TableState state) {
         List<TableState.Sink> sinks = state.streamSinks();

@@ -71,12 +71,14 @@ public final class TableStatusOf {
             }
         }
         MigrationStatusOf.addFacts(facts, table, state);
+        unusableSecrets(observed).ifPresent(facts::add);
         List<Advice> all = new ArrayList<>(advice);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
         state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);
         state.flatMap(known -> notYetScaled(table, known)).ifPresent(all::add);
         state.flatMap(known -> RestoreStatusOf.ignoredRestoreFrom(table, known)).ifPresent(all::add);
         state.flatMap(known -> SinkStatusOf.notYetSupported(observed)).ifPresent(all::add);
+        SinkStatusOf.awaitingSecret(observed).ifPresent(all::add);
         notYetTracked(observed).ifPresent(all::add);
         EncryptionFact.advice(observed).ifPresent(all::add);
         ReplicaStatusOf.advice(observed).ifPresent(all::add);
@@ -90,6 +92,14 @@ public final class TableStatusOf {
         status.setObservedGeneration(generation);
         status.setConditions(Conditions.merge(conditionsBefore(table), facts, generation, now));
         return status;
+    }
+
+    private static Optional<Fact> unusableSecrets(ObservedTable observed) {
+        return observed.secretProblems().values().stream()
+                .sorted()
+                .reduce((first, second) -> first + " " + second)
+                .map(message ->
+                        Fact.isTrue(ConditionType.CREDENTIALS_INVALID, ConditionReason.SECRET_UNUSABLE, message));
     }
 
     private static Optional<Advice> notYetScaled(Table table, TableState state) {

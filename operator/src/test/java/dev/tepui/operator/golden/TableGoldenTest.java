@@ -45,7 +45,8 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <p>Inputs: {@code in-table}, {@code in-pool}, the table in the pool ({@code in-catalogue}), another existing resource
  * that owns it ({@code in-owner}), another resource that claims it ({@code in-heir}), a terminating namespace
- * ({@code in-namespace}), and optionally a file with the pool's rejection of the declaration.
+ * ({@code in-namespace}), the problems of its Secrets ({@code in-secrets}), and optionally a file with the pool's
+ * rejection of the declaration.
  *
  * <p>Outputs: the definition, the declaration if it contains more ({@code declared}), the declared {@code sinks},
  * {@code autoscaling} and {@code migration}, a shorter {@code poll} interval, the plan or deletion plan, the status and
@@ -188,8 +189,21 @@ class TableGoldenTest {
                 files.optionalInput("namespace", Namespace.class).isPresent();
         Optional<RestoreOrigin> origin =
                 inPool.flatMap(response -> RestoreOrigin.of(table, response, new Sources(files)));
+        Map<String, String> secretProblems = new TreeMap<>();
+        files.optionalInput("secrets", ObjectNode.class)
+                .ifPresent(
+                        problems -> problems.forEachEntry((secret, text) -> secretProblems.put(secret, text.asText())));
         return new ObservedTable(
-                table, TableObserver.poolOf(table), pool, access, inPool, namesakes, namespaceGoes, zones, origin);
+                table,
+                TableObserver.poolOf(table),
+                pool,
+                access,
+                inPool,
+                namesakes,
+                namespaceGoes,
+                zones,
+                origin,
+                secretProblems);
     }
 
     /**

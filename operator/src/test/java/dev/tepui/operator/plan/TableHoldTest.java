@@ -149,7 +149,8 @@ class TableHoldTest {
                 null,
                 false,
                 List.of(),
-                ofSpec);
+                ofSpec,
+                Map.of());
         return new TableHold(observed, table.getSpec()).origin(response);
     }
 

@@ -19,6 +19,7 @@ import dev.tepui.operator.plan.RestorePlan;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +55,8 @@ class RestoreStatusOfTest {
                 ConflictingTables.of(table, List.of(), Optional.of("uid"), false),
                 false,
                 List.of(),
-                RestoreOrigin.of(table, inPool, null));
+                RestoreOrigin.of(table, inPool, null),
+                Map.of());
     }
 
     private static List<String> conditions(ObservedTable observed, NodeResponse<TableState> response) {

@@ -113,7 +113,7 @@ public enum ConditionReason {
     MEMBERS_DIFFER("MembersDiffer"),
     /** A member does not respond to the operator, so a condition about all members cannot be confirmed. */
     MEMBERS_UNREACHABLE("MembersUnreachable"),
-    /** A Secret with a client access key is unusable; the message names it and gives the reason. */
+    /** A Secret with a client access key or external credentials is unusable; the message names it and says why. */
     SECRET_UNUSABLE("SecretUnusable"),
     /** The pool serves all requests, but some members are unavailable, so it has less redundancy. */
     DEGRADED("Degraded"),

@@ -32,7 +32,10 @@ public enum ConditionType {
     REGIONS_REACHABLE("RegionsReachable"),
     /** Whether clients must authenticate and are limited to their permissions. */
     AUTHENTICATION_REQUIRED("AuthenticationRequired"),
-    /** True while a Secret with a client access key is unusable; absent otherwise. */
+    /**
+     * True while a Secret with a client access key, or with the credentials of a stream sink or a migration, is
+     * unusable; absent otherwise.
+     */
     CREDENTIALS_INVALID("CredentialsInvalid"),
     /** Whether all files of the members are encrypted; absent if the pool's spec does not enable encryption. */
     ENCRYPTED_AT_REST("EncryptedAtRest"),
