@@ -151,12 +151,16 @@ final class InvocationQueues {
             return;
         }
         Pending pending = ended.pending();
-        switch (result.kind()) {
-            case RETURNED ->
-                pending.outcome().complete(pending.invocation().outcomeOf().apply(result.body()));
-            case THREW -> pending.outcome().complete(LambdaResponse.ERROR);
-            case EXITED -> pending.outcome().complete(EXITED);
-            case NOT_STARTED -> enqueue(pending, true);
+        SendOutcome outcome = switch (result.kind()) {
+            case RETURNED -> pending.invocation().outcomeOf().apply(result.body());
+            case THREW -> LambdaResponse.ERROR;
+            case EXITED -> EXITED;
+            case NOT_STARTED -> null;
+        };
+        if (outcome == null) {
+            enqueue(pending, true);
+        } else {
+            pending.outcome().complete(outcome);
         }
     }
 

@@ -55,7 +55,8 @@ public final class LambdaResponse {
      */
     public static SendOutcome outcome(
             byte[] body, String functionErrorOrNull, List<Change> sent, boolean reportsItemFailures) {
-        if (new String(body, 0, Math.min(body.length, TIMEOUT_TEXT.length()), StandardCharsets.UTF_8).equals(TIMEOUT_TEXT)) {
+        if (new String(body, 0, Math.min(body.length, TIMEOUT_TEXT.length()), StandardCharsets.UTF_8)
+                .equals(TIMEOUT_TEXT)) {
             return new FunctionError("the function timed out");
         }
         return functionErrorOrNull != null ? ERROR : new LambdaResponse(sent, reportsItemFailures, true).read(body);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the Lambda Runtime API over plain HTTP, because runtime interface clients support no TLS. All state is
- * confined to one event loop. Paths and headers contain tokens, so they are never logged.
+ * confined to one event loop. Paths contain tokens, so they are never logged.
  */
 public final class RuntimeApiServer extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(RuntimeApiServer.class);
@@ -49,7 +49,8 @@ public final class RuntimeApiServer extends VerticleBase {
      *
      * @param epochMillis the wall clock, for the deadlines of invocations
      */
-    public record Parts(FunctionDispatcher dispatcher, FunctionTokens tokens, String region, LongSupplier epochMillis) {}
+    public record Parts(
+            FunctionDispatcher dispatcher, FunctionTokens tokens, String region, LongSupplier epochMillis) {}
 
     private final Parts parts;
     private final HttpServerOptions options;
@@ -118,11 +119,14 @@ public final class RuntimeApiServer extends VerticleBase {
     }
 
     private static void logBroken(Throwable failure) {
-        LOG.debug("a Runtime API connection failed exception={}", failure.getClass().getName());
+        LOG.debug(
+                "a Runtime API connection failed exception={}",
+                failure.getClass().getName());
     }
 
     private void sweep() {
-        long openedBefore = System.nanoTime() - Duration.ofMillis(UNAUTHENTICATED_MILLIS).toNanos();
+        long openedBefore =
+                System.nanoTime() - Duration.ofMillis(UNAUTHENTICATED_MILLIS).toNanos();
         while (!unauthenticated.isEmpty() && unauthenticated.firstEntry().getValue() - openedBefore < 0) {
             unauthenticated.pollFirstEntry().getKey().close();
         }
@@ -130,11 +134,10 @@ public final class RuntimeApiServer extends VerticleBase {
     }
 
     private void handle(HttpServerRequest request) {
-        RuntimeRequest parsed =
-                RuntimeRequest.parse(request.method().name(), request.path(), request.getHeader("Authorization"));
+        RuntimeRequest parsed = RuntimeRequest.parse(request.method().name(), request.path());
         String function = parts.tokens().authenticate(parsed.token());
         if (function == null) {
-            handleUnauthenticated(request, parsed);
+            RuntimeResponses.deny(request);
             return;
         }
         RuntimeConnection connection = admit(request.connection());
@@ -159,21 +162,7 @@ public final class RuntimeApiServer extends VerticleBase {
                 LOG.warn("a function instance failed to initialize; see its log secret={}", function);
                 request.end().onSuccess(read -> RuntimeResponses.accepted(request));
             }
-            case UNKNOWN ->
-                RuntimeResponses.reject(request, 404, "NotFound", "The Runtime API has no such operation.");
-        }
-    }
-
-    /**
-     * The Java client omits the token when it reports an error, so the unguessable request ID authorizes that
-     * operation. It can only cause a retry, and the response is the same for every ID.
-     */
-    private void handleUnauthenticated(HttpServerRequest request, RuntimeRequest parsed) {
-        if (parsed.operation() == RuntimeRequest.Operation.ERROR && parsed.token() == null) {
-            request.response().putHeader("Connection", "close");
-            reportError(request, parsed.requestId()).onComplete(sent -> request.connection().close());
-        } else {
-            RuntimeResponses.deny(request);
+            default -> RuntimeResponses.reject(request, 404, "NotFound", "The Runtime API has no such operation.");
         }
     }
 
@@ -186,9 +175,9 @@ public final class RuntimeApiServer extends VerticleBase {
     }
 
     /** Discards the body: an error message may contain item data, and the function has logged it. */
-    private Future<Void> reportError(HttpServerRequest request, String requestId) {
+    private void reportError(HttpServerRequest request, String requestId) {
         parts.dispatcher().instances().report(new Result(requestId, Result.Kind.THREW));
-        return request.end().compose(read -> RuntimeResponses.accepted(request));
+        request.end().onSuccess(read -> RuntimeResponses.accepted(request));
     }
 
     /** Reads the beginning of a handler's response within the memory limit, and reports it. */

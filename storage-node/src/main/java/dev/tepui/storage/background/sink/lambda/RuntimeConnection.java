@@ -15,8 +15,7 @@ final class RuntimeConnection {
      * of the process, so a closed connection means that the handler is dead. Other clients close connections while the
      * handler runs, and a retry would then overlap with it.
      */
-    private static final Pattern KEEPS_CONNECTION =
-            Pattern.compile("aws-lambda-(java|nodejs|python)/|AWS_Lambda_Cpp/");
+    private static final Pattern KEEPS_CONNECTION = Pattern.compile("aws-lambda-(java|nodejs|python)/|AWS_Lambda_Cpp/");
 
     private static final byte[] NO_RECORDS = "{\"Records\":[]}".getBytes(StandardCharsets.UTF_8);
     private static final long NO_RECORDS_TIMEOUT_MILLIS = 10_000;
@@ -50,7 +49,8 @@ final class RuntimeConnection {
     /** Responds when a batch is available, however long that takes. */
     void awaitEvent(HttpServerRequest request, String function, String token) {
         String userAgent = request.getHeader("User-Agent");
-        closeMeansExit = userAgent != null && KEEPS_CONNECTION.matcher(userAgent).lookingAt();
+        closeMeansExit =
+                userAgent != null && KEEPS_CONNECTION.matcher(userAgent).lookingAt();
         poll = new Poll(request, function, token);
         instances.addIdle(function, poll);
     }
@@ -71,7 +71,8 @@ final class RuntimeConnection {
         if (poll != null) {
             HttpServerRequest request = endPoll();
             String arn = FunctionDestinations.arn(parts.region(), "reconnect");
-            Claimed empty = new Claimed(UUID.randomUUID().toString(), arn, NO_RECORDS_TIMEOUT_MILLIS, NO_RECORDS, false);
+            Claimed empty =
+                    new Claimed(UUID.randomUUID().toString(), arn, NO_RECORDS_TIMEOUT_MILLIS, NO_RECORDS, false);
             request.response().putHeader("Connection", "close");
             RuntimeResponses.event(request, empty, parts.epochMillis().getAsLong());
         }

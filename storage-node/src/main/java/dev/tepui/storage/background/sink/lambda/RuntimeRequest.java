@@ -1,7 +1,5 @@
 package dev.tepui.storage.background.sink.lambda;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -9,17 +7,16 @@ import java.util.regex.Pattern;
  * A request to version 2018-06-01 of the Lambda Runtime API. Immutable and pure.
  *
  * <p>A runtime interface client has no setting for credentials, so the token is part of {@code AWS_LAMBDA_RUNTIME_API}.
- * With {@code TOKEN@host:port} it arrives as the user of Basic authentication, and with {@code host:port/TOKEN} as the
- * first segment of the path.
+ * Its form is {@code host/TOKEN:80}, and the token arrives as the first segment of the path. The suffix is optional; it
+ * exists only because the Node.js client requires a value that ends with a port.
  *
  * @param token null if the request has none
  * @param requestId null unless the operation is RESPONSE or ERROR
  */
 record RuntimeRequest(Operation operation, String token, String requestId) {
-    private static final Pattern PATH = Pattern.compile("(?:/(?<token>[^/]+))?/2018-06-01/runtime/(?<rest>.*)");
+    private static final Pattern PATH = Pattern.compile("/(?<token>[^/:]+)(?::[0-9]+)?/2018-06-01/runtime/(?<rest>.*)");
     private static final Pattern RESULT =
             Pattern.compile("invocation/(?<id>[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/(?<kind>response|error)");
-    private static final String BASIC = "Basic ";
 
     /** What a request asks for. */
     enum Operation {
@@ -30,13 +27,13 @@ record RuntimeRequest(Operation operation, String token, String requestId) {
         UNKNOWN
     }
 
-    /** Parses a request line and its Authorization header. */
-    static RuntimeRequest parse(String method, String path, String authorizationOrNull) {
+    /** Parses a request line. */
+    static RuntimeRequest parse(String method, String path) {
         Matcher parts = PATH.matcher(path);
         if (!parts.matches()) {
-            return new RuntimeRequest(Operation.UNKNOWN, userOf(authorizationOrNull), null);
+            return new RuntimeRequest(Operation.UNKNOWN, null, null);
         }
-        String token = parts.group("token") == null ? userOf(authorizationOrNull) : parts.group("token");
+        String token = parts.group("token");
         Matcher result = RESULT.matcher(parts.group("rest"));
         if (method.equals("POST") && result.matches()) {
             Operation operation = result.group("kind").equals("error") ? Operation.ERROR : Operation.RESPONSE;
@@ -48,19 +45,6 @@ record RuntimeRequest(Operation operation, String token, String requestId) {
             default -> Operation.UNKNOWN;
         };
         return new RuntimeRequest(operation, token, null);
-    }
-
-    private static String userOf(String headerOrNull) {
-        if (headerOrNull == null || !headerOrNull.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-            return null;
-        }
-        try {
-            byte[] pair = Base64.getDecoder()
-                    .decode(headerOrNull.substring(BASIC.length()).strip());
-            return new String(pair, StandardCharsets.UTF_8).split(":", 2)[0];
-        } catch (IllegalArgumentException notBase64) {
-            return null;
-        }
     }
 
     /** Omits the token. */

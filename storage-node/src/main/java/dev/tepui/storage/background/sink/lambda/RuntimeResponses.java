@@ -25,8 +25,8 @@ final class RuntimeResponses {
     }
 
     /** Acknowledges a result. Several clients exit on any other status, so a late result also receives this one. */
-    static Future<Void> accepted(HttpServerRequest request) {
-        return json(request, 202).end("{\"status\":\"OK\"}");
+    static void accepted(HttpServerRequest request) {
+        json(request, 202).end("{\"status\":\"OK\"}");
     }
 
     static void deny(HttpServerRequest request) {
