@@ -1,0 +1,21 @@
+package dev.tepui.storage.background.sink.kafka;
+
+import dev.tepui.storage.background.sink.destination.Destination;
+import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableSink;
+import java.util.function.LongSupplier;
+
+/**
+ * Opens the destinations of Kafka sinks. The Kafka client is not loaded before the first one is opened.
+ *
+ * @param region the region in records
+ * @param epochMillis the current time
+ */
+public record KafkaDestinations(ExternalCredentials credentials, String region, LongSupplier epochMillis)
+        implements Destination.Factory {
+    @Override
+    public Destination open(Table table, TableSink sink) {
+        return new KafkaDestination(this, table, sink.sink(), TransactionalProducer::new);
+    }
+}
