@@ -35,4 +35,6 @@
   <!-- Warns, with a stack trace, when a handshake fails on a connection that is closed already. -->
   <logger name="io.netty.channel.DefaultChannelPipeline" level="ERROR"/>
   <logger name="io.vertx" level="WARN"/>
+  <!-- The Kafka client logs its settings, user names and every failed connection. Sinks report their own failures. -->
+  <logger name="org.apache.kafka" level="OFF"/>
 </configuration>
