@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.Authentication;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.operator.apply.AccessApplier;
 import dev.tepui.operator.apply.BackupApplier;
+import dev.tepui.operator.apply.FunctionApplier;
 import dev.tepui.operator.apply.OperatorCa;
 import dev.tepui.operator.apply.PoolApplier;
 import dev.tepui.operator.apply.RegionApplier;
@@ -178,7 +179,7 @@ public class Wiring {
     @Produces
     @Singleton
     PoolApplier poolApplier(NodeClient nodes) {
-        return new PoolApplier(nodes, () -> HexFormat.of().formatHex(random(TOKEN_BYTES)));
+        return new PoolApplier(nodes, Wiring::token);
     }
 
     @Produces
@@ -190,7 +191,14 @@ public class Wiring {
             case REQUIRED -> Authentication.REQUIRED;
         };
         return new ClientAccess(
-                new AccessObserver(new TokenIssuer(clock)), new AccessApplier(Wiring::random, clock), ofNewPools);
+                new AccessObserver(new TokenIssuer(clock)),
+                new AccessApplier(Wiring::random, clock),
+                new FunctionApplier(Wiring::token),
+                ofNewPools);
+    }
+
+    private static String token() {
+        return HexFormat.of().formatHex(random(TOKEN_BYTES));
     }
 
     private static byte[] random(int bytes) {

@@ -26,6 +26,7 @@ data:
   TEPUI_POOL: default
   TEPUI_PORT_ADMIN: "8020"
   TEPUI_PORT_API: "8000"
+  TEPUI_PORT_LAMBDA: "8040"
   TEPUI_PORT_RAFT: "8010"
   TEPUI_PROVISIONING_URL: http://tepui-operator.tepui-system.svc:8080/provisioning/v1/namespaces/shop/pools/default
   TEPUI_REGION: us-east-1

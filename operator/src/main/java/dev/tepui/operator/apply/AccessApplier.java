@@ -10,6 +10,7 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.ObservedAccess;
 import dev.tepui.operator.plan.AccessPlan;
+import dev.tepui.operator.plan.CredentialsPlan;
 import dev.tepui.operator.plan.FilledSecret;
 import dev.tepui.operator.plan.KeyProblem;
 import dev.tepui.operator.plan.RememberedAccess;
@@ -51,7 +52,7 @@ public final class AccessApplier {
     /**
      * Writes any missing credentials and settings, and nothing otherwise. Must be called before members are started.
      */
-    public AccessOutcome apply(ObservedAccess found, Context<StoragePool> context) {
+    public AccessOutcome apply(ObservedAccess found, CredentialsPlan external, Context<StoragePool> context) {
         KubernetesClient client = context.getClient();
         List<KeyProblem> problems = new ArrayList<>();
         ObservedAccess observed = ensurePoolKey(found, problems, client);
@@ -64,13 +65,16 @@ public final class AccessApplier {
             tryWrite(filled.secret(), () -> fill(filled, client)).ifPresent(problems::add);
         }
         List<String> conflicts = new ArrayList<>();
-        Optional<String> rejected = PoolApplier.writeUnlessRejected(plan.settings(), () -> {
-            if (!ObjectApplier.replace(plan.settings(), observed.settings(), context)) {
-                conflicts.add(PoolApplier.describe(plan.settings()));
+        Secret settings = external.file()
+                .map(file -> AccessSecret.withCredentials(plan.settings(), file))
+                .orElse(plan.settings());
+        Optional<String> rejected = PoolApplier.writeUnlessRejected(settings, () -> {
+            if (!ObjectApplier.replace(settings, observed.settings(), context)) {
+                conflicts.add(PoolApplier.describe(settings));
             }
         });
         if (observed.settings()
-                .filter(before -> isUrgentChange(before, plan.settings()))
+                .filter(before -> isUrgentChange(before, settings))
                 .isPresent()) {
             MountedFileRefresher.refresh(observed.pool(), clock.instant(), client);
         }
@@ -137,12 +141,15 @@ public final class AccessApplier {
         }
     }
 
-    /** Whether clients are waiting for members to learn of the change. Session keys are distributed long before use. */
+    /** Whether members must learn of the change at once. Session keys are distributed long before use. */
     private static boolean isUrgentChange(Secret before, Secret after) {
         AccessFile known = AccessSecret.fileIn(before);
         AccessFile now = AccessSecret.fileIn(after);
         return !known.keys().equals(now.keys())
                 || !known.issuers().equals(now.issuers())
-                || !Objects.equals(known.authentication(), now.authentication());
+                || !Objects.equals(known.authentication(), now.authentication())
+                || !Objects.equals(
+                        before.getData().get(PoolNames.CREDENTIALS_KEY),
+                        after.getData().get(PoolNames.CREDENTIALS_KEY));
     }
 }

@@ -231,7 +231,7 @@ public final class PoolApplier {
     }
 
     /** @return false if the object has changed since it was observed */
-    private static boolean delete(HasMetadata gone, KubernetesClient client) {
+    static boolean delete(HasMetadata gone, KubernetesClient client) {
         try {
             client.resource(gone)
                     .lockResourceVersion(gone.getMetadata().getResourceVersion())

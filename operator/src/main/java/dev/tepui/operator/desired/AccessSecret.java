@@ -1,6 +1,7 @@
 package dev.tepui.operator.desired;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.certificate.TlsSecretData;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -14,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Builds and reads the Secret that contains the {@link AccessFile}. Members mount it, so they see changes without a
- * restart.
+ * Builds and reads the Secret that contains the {@link AccessFile} and the credentials for external systems. Members
+ * mount it, so they see changes without a restart.
  */
 public final class AccessSecret {
     private AccessSecret() {}
@@ -30,6 +31,13 @@ public final class AccessSecret {
                         .build())
                 .withType("Opaque")
                 .withData(Map.of(PoolNames.ACCESS_KEY, Base64.getEncoder().encodeToString(json)))
+                .build();
+    }
+
+    /** Adds the file with the credentials for external systems. */
+    public static Secret withCredentials(Secret settings, String file) {
+        return new SecretBuilder(settings)
+                .addToData(TlsSecretData.encode(Map.of(PoolNames.CREDENTIALS_KEY, file)))
                 .build();
     }
 

@@ -74,6 +74,16 @@ public record DesiredPool(
                 List.copyOf(problems));
     }
 
+    /** Adds the objects through which functions reach the pool. */
+    public DesiredPool withRuntimeApi(StoragePool pool) {
+        List<HasMetadata> all = new ArrayList<>(shared);
+        all.add(PoolServices.lambda(pool));
+        if (PoolNetworkPolicy.isEnabled(pool)) {
+            all.add(MemberNetworkPolicy.lambda(pool));
+        }
+        return new DesiredPool(adminSecret, List.copyOf(all), disruptionBudget, statefulSets, tls, problems);
+    }
+
     private static List<HasMetadata> shared(StoragePool pool, PodSettings settings, NodeDefaults defaults) {
         List<HasMetadata> shared = new ArrayList<>(settings.tls().bundles(pool));
         shared.add(NodeConfiguration.configMap(pool, settings, defaults));

@@ -33,14 +33,36 @@ final class MemberNetworkPolicy {
 
     static NetworkPolicy of(StoragePool pool, DesiredTls tls) {
         PoolNames names = PoolNames.of(pool);
+        return policy(pool, names.networkPolicy(), fromAnywhere(pool, tls), fromMembers(names));
+    }
+
+    /** Opens the Lambda Runtime API to the pods of the pool's namespace, which alone can mount the runtime Secrets. */
+    static NetworkPolicy lambda(StoragePool pool) {
+        return policy(
+                pool,
+                PoolNames.of(pool).lambdaService(),
+                new NetworkPolicyIngressRuleBuilder()
+                        .withPorts(port(Ports.LAMBDA))
+                        .withFrom(new NetworkPolicyPeerBuilder()
+                                .withNewNamespaceSelector()
+                                .addToMatchLabels(
+                                        Labels.NAMESPACE_NAME,
+                                        pool.getMetadata().getNamespace())
+                                .endNamespaceSelector()
+                                .build())
+                        .build());
+    }
+
+    private static NetworkPolicy policy(StoragePool pool, String name, NetworkPolicyIngressRule... rules) {
+        PoolNames names = PoolNames.of(pool);
         return new NetworkPolicyBuilder()
-                .withMetadata(PoolObject.metadata(pool, names.networkPolicy()))
+                .withMetadata(PoolObject.metadata(pool, name))
                 .withNewSpec()
                 .withNewPodSelector()
                 .withMatchLabels(Labels.selectorOfPool(names))
                 .endPodSelector()
                 .withPolicyTypes("Ingress")
-                .withIngress(fromAnywhere(pool, tls), fromMembers(names))
+                .withIngress(rules)
                 .endSpec()
                 .build();
     }

@@ -26,6 +26,7 @@ final class NodeConfiguration {
     private static final String RECOVERY_EPOCH = "TEPUI_RECOVERY_EPOCH";
     private static final String RECOVERY_POOL_ID = "TEPUI_RECOVERY_POOL_ID";
     private static final String MEMBERS = "TEPUI_MEMBERS";
+    private static final String LAMBDA_PORT = "TEPUI_PORT_LAMBDA";
 
     private NodeConfiguration() {}
 
@@ -39,13 +40,15 @@ final class NodeConfiguration {
     /**
      * A fingerprint of the settings that require a member restart. It excludes the member list, because running members
      * receive updates and need the list only to find each other at startup. The recovery epoch and its pool ID are
-     * excluded for the same reason.
+     * excluded for the same reason. The Lambda port is excluded so that a pool with a pinned older image does not
+     * restart for it; a release that opens the port arrives with a restart anyway.
      */
     static String fingerprint(StoragePool pool, PodSettings settings, NodeDefaults defaults) {
         Map<String, String> environment = environment(pool, settings, defaults);
         environment.remove(MEMBERS);
         environment.remove(RECOVERY_EPOCH);
         environment.remove(RECOVERY_POOL_ID);
+        environment.remove(LAMBDA_PORT);
         return Fingerprint.of(environment);
     }
 
@@ -65,6 +68,7 @@ final class NodeConfiguration {
         environment.put("TEPUI_PORT_API", String.valueOf(Ports.API));
         environment.put("TEPUI_PORT_RAFT", String.valueOf(Ports.RAFT));
         environment.put("TEPUI_PORT_ADMIN", String.valueOf(Ports.ADMIN));
+        environment.put(LAMBDA_PORT, String.valueOf(Ports.LAMBDA));
         environment.put("TEPUI_ADMIN_TOKEN_FILE", ADMIN_DIRECTORY + "/" + PoolNames.TOKEN_KEY);
         environment.put("TEPUI_PROVISIONING_URL", defaults.provisioningUrl(names.namespace(), names.name()));
         // Even with one member: a node that has lost its volume must not bootstrap an empty pool in place of the lost

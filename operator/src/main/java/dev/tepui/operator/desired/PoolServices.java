@@ -84,6 +84,21 @@ final class PoolServices {
                 .build();
     }
 
+    /** The Service for functions. It ignores the Service template, because the Runtime API has no TLS. */
+    static Service lambda(StoragePool pool) {
+        PoolNames names = PoolNames.of(pool);
+        return new ServiceBuilder()
+                .withMetadata(PoolObject.metadata(pool, names.lambdaService()))
+                .withNewSpec()
+                .withType(CLUSTER_IP)
+                .withSelector(Labels.selectorOfPool(names))
+                .withPorts(new ServicePortBuilder(port("lambda", Ports.LAMBDA))
+                        .withTargetPort(new IntOrString(Ports.LAMBDA))
+                        .build())
+                .endSpec()
+                .build();
+    }
+
     private static ObjectMeta metadata(EndpointService users, ObjectMeta ours) {
         if (users == null || users.metadata() == null) {
             return ours;

@@ -37,6 +37,9 @@ public final class Annotations {
     /** On a client credentials Secret: the ServiceAccount that the key represents, as name or namespace/name. */
     public static final String SERVICE_ACCOUNT = "tepui.dev/service-account";
 
+    /** On a runtime Secret: the function sink for which the operator generated it, as table/sink. */
+    public static final String FUNCTION_SINK = "tepui.dev/function-sink";
+
     /** On a pool's access Secret: the time at which the session keys last changed. */
     public static final String SESSION_KEYS_SINCE = "tepui.dev/session-keys-since";
 
@@ -106,6 +109,12 @@ public final class Annotations {
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
+    }
+
+    /** The value of {@link #FUNCTION_SINK}, or null. */
+    public static String functionSink(HasMetadata secret) {
+        Map<String, String> annotations = secret.getMetadata().getAnnotations();
+        return annotations == null ? null : annotations.get(FUNCTION_SINK);
     }
 
     /** The value of {@link #FORCE_RECOVERY}, or null. */

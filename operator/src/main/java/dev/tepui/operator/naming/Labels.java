@@ -16,10 +16,14 @@ public final class Labels {
     public static final String SCHEDULE = "tepui.dev/schedule";
     /** On a Secret: the pool in the same namespace for which the Secret holds a client key. */
     public static final String CREDENTIALS = "tepui.dev/credentials";
+    /** On a Secret, with the value {@code true}: Tables may send its content to external systems. */
+    public static final String EXTERNAL_CREDENTIALS = "tepui.dev/external-credentials";
     /** Well-known label of cluster nodes. */
     public static final String TOPOLOGY_ZONE = "topology.kubernetes.io/zone";
     /** Well-known label of cluster nodes. */
     public static final String HOSTNAME = "kubernetes.io/hostname";
+    /** Well-known label of namespaces. */
+    public static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
     /** Restricts the operator's informers to its own objects, so that they do not cache the whole cluster. */
     public static final String OWN_OBJECTS_SELECTOR = MANAGED_BY + "=" + OPERATOR;
 
@@ -34,6 +38,12 @@ public final class Labels {
     public static boolean isManagedByOperator(HasMetadata resource) {
         Map<String, String> labels = resource.getMetadata().getLabels();
         return labels != null && OPERATOR.equals(labels.get(MANAGED_BY));
+    }
+
+    /** Whether the owner of a Secret permits Tables to use it. */
+    public static boolean holdsExternalCredentials(HasMetadata secret) {
+        Map<String, String> labels = secret.getMetadata().getLabels();
+        return labels != null && "true".equals(labels.get(EXTERNAL_CREDENTIALS));
     }
 
     /** Labels of every object of the pool. */

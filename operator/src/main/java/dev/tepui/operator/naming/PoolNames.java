@@ -24,12 +24,14 @@ public record PoolNames(String namespace, String name) {
     public static final String DATA_VOLUME = "data";
     /** Volume with the keys of a pool that encrypts its files. */
     public static final String KEYS_VOLUME = "encryption";
-    /** Key of the token in the admin Secret. */
+    /** Key of the token in the admin Secret and in runtime Secrets. */
     public static final String TOKEN_KEY = "token";
     /** Key of the peer list in the region Secret. */
     public static final String PEERS_KEY = "peers.json";
     /** Key of the settings in the access Secret. */
     public static final String ACCESS_KEY = "access.json";
+    /** Key of the credentials for external systems in the access Secret. Nodes expect it next to the settings. */
+    public static final String CREDENTIALS_KEY = "credentials.json";
 
     public static PoolNames of(HasMetadata pool) {
         return new PoolNames(
@@ -121,7 +123,7 @@ public record PoolNames(String namespace, String name) {
         return name + "-region-ca";
     }
 
-    /** Secret with the members' client authentication settings. */
+    /** Secret with the members' client authentication settings, and their credentials for external systems. */
     public String accessSecret() {
         return name + "-access";
     }
@@ -129,6 +131,16 @@ public record PoolNames(String namespace, String name) {
     /** Secret with the pool's own access key, for clients without a ServiceAccount. */
     public String credentialsSecret() {
         return name + "-credentials";
+    }
+
+    /** Service through which functions reach the Lambda Runtime API, and the NetworkPolicy that admits them. */
+    public String lambdaService() {
+        return name + "-lambda";
+    }
+
+    /** Host and port of the Lambda Runtime API inside the cluster. */
+    public String lambdaAddress() {
+        return lambdaService() + "." + namespace + ".svc:" + Ports.LAMBDA;
     }
 
     /** Domain of the members' host names. */

@@ -16,6 +16,9 @@ public final class Ports {
     /** Replication between regions. */
     public static final int REGIONS = 8030;
 
+    /** The Lambda Runtime API. The pod template does not declare it, because a changed template restarts members. */
+    public static final int LAMBDA = 8040;
+
     /** DAX. This is the default port of {@code dax://} URLs. */
     public static final int DAX = 8111;
     /** DAX over TLS. This is the default port of {@code daxs://} URLs. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record KeyHolder(String namespace, String serviceAccount) {
     private static final KeyHolder POOL = new KeyHolder(null, null);
     private static final String PREFIX = "tepui.dev/";
-    private static final Set<String> LABELS = Set.of(Labels.CREDENTIALS);
+    private static final Set<String> LABELS = Set.of(Labels.CREDENTIALS, Labels.EXTERNAL_CREDENTIALS);
     private static final Set<String> ANNOTATIONS = Set.of(Annotations.SERVICE_ACCOUNT);
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?");

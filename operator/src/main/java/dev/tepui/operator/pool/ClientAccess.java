@@ -2,11 +2,14 @@ package dev.tepui.operator.pool;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.apply.AccessApplier;
+import dev.tepui.operator.apply.FunctionApplier;
 import dev.tepui.operator.apply.PoolApplier;
 import dev.tepui.operator.failure.ExplainedException;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.observe.AccessObserver;
+import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.plan.AccessPlan;
+import dev.tepui.operator.plan.CredentialsPlan;
 import dev.tepui.operator.status.AccessOutcome;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -19,7 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reconciles client authentication for a pool: the clients' access keys and the file that gives them to the members.
+ * Reconciles client authentication for a pool: the clients' access keys and the file that gives them to the members. It
+ * also reconciles the tokens of functions and the credentials for external systems, which share that file's Secret.
  * Called by {@link PoolReconciler}.
  */
 public final class ClientAccess {
@@ -30,12 +34,14 @@ public final class ClientAccess {
 
     private final AccessObserver observer;
     private final AccessApplier applier;
+    private final FunctionApplier functions;
     private final String defaultAuthentication;
 
     /** @param ofNewPools the default {@code spec.authentication} for new pools */
-    public ClientAccess(AccessObserver observer, AccessApplier applier, String ofNewPools) {
+    public ClientAccess(AccessObserver observer, AccessApplier applier, FunctionApplier functions, String ofNewPools) {
         this.observer = observer;
         this.applier = applier;
+        this.functions = functions;
         this.defaultAuthentication = ofNewPools;
     }
 
@@ -53,8 +59,9 @@ public final class ClientAccess {
     }
 
     /** Must be called before members are started, because they mount the result as a file. */
-    AccessOutcome settle(StoragePool pool, Context<StoragePool> context) {
-        return applier.apply(observer.observe(pool, context), context);
+    AccessOutcome settle(StoragePool pool, ObservedCredentials external, Context<StoragePool> context) {
+        return applier.apply(observer.observe(pool, context), CredentialsPlan.of(external), context)
+                .with(functions.apply(pool, external, context));
     }
 
     /** Called when a pool is deleted. */

@@ -15,9 +15,11 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.KeySecret;
 import dev.tepui.operator.observe.LeadershipTransfers;
 import dev.tepui.operator.observe.ObservedBootstrap;
+import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.TerminatingNamespace;
@@ -126,6 +128,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         return List.of(
                 secrets,
                 ClientAccess.credentials(context),
+                CredentialsObserver.secretsOfPools(context),
+                CredentialsObserver.tablesOfPools(context),
                 owned(ConfigMap.class, context),
                 owned(Service.class, context),
                 owned(PodDisruptionBudget.class, context),
@@ -162,9 +166,13 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         DesiredTls tls = certificates.apply(observed, context);
         List<String> missing = KeySecret.problems(pool, observed.statefulSets().values(), context.getClient());
         DesiredPool desired = DesiredPool.of(pool, settings.defaults(), tls, observed.statefulSets(), missing);
+        ObservedCredentials credentials = CredentialsObserver.observe(pool, context);
+        if (credentials.hasFunctionSinks()) {
+            desired = desired.withRuntimeApi(pool);
+        }
         PoolPlan plan = PoolPlan.of(observed, desired, clock.instant(), settings.lostVolumeAfter());
-        PoolOutcome outcome =
-                applier.perform(plan, observed, access.settle(pool, context), regions.apply(pool, context), context);
+        PoolOutcome outcome = applier.perform(
+                plan, observed, access.settle(pool, credentials, context), regions.apply(pool, context), context);
         boolean transferLeadership = leadershipTransfers.isInFlight(observed);
         StoragePoolStatus status = PoolStatusOf.compute(observed, plan, outcome, transferLeadership, clock.instant());
         boolean outdated = statusApplier.write(pool, status, context);

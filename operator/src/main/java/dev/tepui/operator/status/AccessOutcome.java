@@ -2,6 +2,7 @@ package dev.tepui.operator.status;
 
 import dev.tepui.operator.plan.KeyProblem;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of applying a pool's client authentication plan.
@@ -18,6 +19,14 @@ public record AccessOutcome(List<String> conflicts, List<String> refused, List<K
         conflicts = List.copyOf(conflicts);
         refused = List.copyOf(refused);
         problems = List.copyOf(problems);
+    }
+
+    /** Returns a copy with additional problems. */
+    public AccessOutcome with(List<KeyProblem> more) {
+        return new AccessOutcome(
+                conflicts,
+                refused,
+                Stream.concat(problems.stream(), more.stream()).toList());
     }
 
     /** Whether the access file, which members need to start, is in place. */

@@ -2,6 +2,7 @@ package dev.tepui.operator.golden;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
@@ -11,6 +12,7 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
 import dev.tepui.operator.plan.PoolPlan;
@@ -73,8 +75,11 @@ class PoolGoldenTest {
         Optional<Members> members = files.optionalInput("members", Members.class);
         ObservedPool observed = observed(pool, existing, claims, pods, members);
         DesiredTls tls = files.optionalInput("tls", DesiredTls.class).orElse(DesiredTls.NONE);
-        PoolPlan plan =
-                PoolPlan.of(observed, DesiredPool.of(pool, DEFAULTS, tls, existing), NOW, Duration.ofMinutes(10));
+        DesiredPool desired = DesiredPool.of(pool, DEFAULTS, tls, existing);
+        if (new ObservedCredentials(files.inputs("Table-", Table.class), Map.of()).hasFunctionSinks()) {
+            desired = desired.withRuntimeApi(pool);
+        }
+        PoolPlan plan = PoolPlan.of(observed, desired, NOW, Duration.ofMinutes(10));
         PoolOutcome outcome = new PoolOutcome(
                 Optional.empty(),
                 List.of(),

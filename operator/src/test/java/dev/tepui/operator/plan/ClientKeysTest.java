@@ -49,7 +49,8 @@ class ClientKeysTest {
                 .withName(name)
                 .withUid("uid-of-" + name)
                 .withCreationTimestamp("2026-12-24T08:00:00Z")
-                .withLabels(Map.of("tepui.dev/credentials", "default", "app", "orders"))
+                .withLabels(Map.of(
+                        "tepui.dev/credentials", "default", "tepui.dev/external-credentials", "true", "app", "orders"))
                 .endMetadata()
                 .withData(data)
                 .build();

@@ -1,0 +1,73 @@
+package dev.tepui.operator.apply;
+
+import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.observe.ObservedCredentials;
+import dev.tepui.operator.plan.KeyProblem;
+import dev.tepui.operator.plan.RuntimeSecretPlan;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/** Maintains the runtime Secrets of a pool's function sinks, and removes the objects that no function needs. */
+public final class FunctionApplier {
+    private static final Logger LOG = Logger.getLogger(FunctionApplier.class);
+
+    private final Supplier<String> newToken;
+
+    /** @param newToken generates an unguessable token */
+    public FunctionApplier(Supplier<String> newToken) {
+        this.newToken = newToken;
+    }
+
+    /** Writes any changes, and nothing otherwise. Returns the Secrets that the Kubernetes API rejected. */
+    public List<KeyProblem> apply(StoragePool pool, ObservedCredentials observed, Context<StoragePool> context) {
+        KubernetesClient client = context.getClient();
+        RuntimeSecretPlan plan = RuntimeSecretPlan.of(observed, newToken);
+        List<KeyProblem> problems = new ArrayList<>();
+        for (Secret secret : plan.write()) {
+            PoolApplier.writeUnlessRejected(secret, () -> write(secret, client))
+                    .map(reported -> new KeyProblem(
+                            secret, "The Kubernetes API rejected this runtime Secret of a function sink. " + reported))
+                    .ifPresent(problems::add);
+        }
+        plan.delete().forEach(secret -> PoolApplier.delete(secret, client));
+        if (!observed.hasFunctionSinks()) {
+            String name = PoolNames.of(pool).lambdaService();
+            Stream.<HasMetadata>concat(
+                            context.getSecondaryResourcesAsStream(Service.class),
+                            context.getSecondaryResourcesAsStream(NetworkPolicy.class))
+                    .filter(object -> name.equals(object.getMetadata().getName()))
+                    .forEach(object -> PoolApplier.delete(object, client));
+        }
+        return problems;
+    }
+
+    /** Only the observed version is overwritten. A concurrent change triggers another reconcile. */
+    private static void write(Secret secret, KubernetesClient client) {
+        LOG.infof(
+                "writing the runtime Secret of a function sink namespace=%s secret=%s",
+                secret.getMetadata().getNamespace(), secret.getMetadata().getName());
+        if (secret.getMetadata().getResourceVersion() == null) {
+            ResourceCreator.tryCreate(secret, client);
+            return;
+        }
+        try {
+            client.resource(secret).update();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+}

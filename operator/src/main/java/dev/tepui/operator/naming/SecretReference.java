@@ -1,0 +1,46 @@
+package dev.tepui.operator.naming;
+
+import dev.tepui.crd.definition.SinkDefinitions;
+import dev.tepui.crd.v1alpha1.Migration;
+import dev.tepui.crd.v1alpha1.MigrationSource;
+import dev.tepui.crd.v1alpha1.StreamSink;
+import dev.tepui.crd.v1alpha1.Table;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A Secret with credentials that a Table's sinks or migration need.
+ *
+ * @param secret the name of the Secret, in the Table's namespace
+ * @param functionSink the Table and sink for which the operator generates the Secret, as {@code table/sink}; null if
+ *     the user provides the Secret
+ */
+public record SecretReference(String secret, String functionSink) {
+    /** Lists the distinct references in a Table's spec. */
+    public static List<SecretReference> of(Table table) {
+        List<StreamSink> sinks = Objects.requireNonNullElse(table.getSpec().getStreamSinks(), List.of());
+        Stream<SecretReference> provided = Stream.concat(
+                        sinks.stream()
+                                .flatMap(sink -> Stream.of(
+                                        sink.credentialsSecretName(), sink.deadLetterCredentialsSecretName())),
+                        Optional.ofNullable(table.getSpec().getMigration())
+                                .map(Migration::source)
+                                .map(MigrationSource::credentialsSecretName)
+                                .stream())
+                .filter(Objects::nonNull)
+                .map(secret -> new SecretReference(secret, null));
+        String resource = table.getMetadata().getName();
+        Stream<SecretReference> generated = sinks.stream()
+                .filter(sink -> sink.function() != null)
+                .map(sink -> new SecretReference(
+                        SinkDefinitions.runtimeSecretName(resource, sink.name()), resource + "/" + sink.name()));
+        return Stream.concat(provided, generated).distinct().toList();
+    }
+
+    /** Whether this is the runtime Secret of a function sink. */
+    public boolean isGenerated() {
+        return functionSink != null;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.tepui.operator.observe;
+
+import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.SecretReference;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.ResourceCache;
+import io.javaoperatorsdk.operator.processing.GroupVersionKind;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Watches and reads the Secrets with credentials for external systems. They are watched as generic resources, because a
+ * pool's typed Secret informer covers only the operator's own objects.
+ */
+public final class CredentialsObserver {
+    private static final String SECRETS = "external-credentials";
+
+    private CredentialsObserver() {}
+
+    /** Triggers the Tables that reference a changed Secret. */
+    public static InformerEventSource<GenericKubernetesResource, Table> secretsOfTables(
+            EventSourceContext<Table> context) {
+        return secrets(
+                Table.class,
+                context,
+                (table, secret) -> SecretReference.of(table).stream()
+                        .anyMatch(reference -> reference.secret().equals(secret)));
+    }
+
+    /** Triggers the pools in the namespace of a changed Secret. */
+    public static InformerEventSource<GenericKubernetesResource, StoragePool> secretsOfPools(
+            EventSourceContext<StoragePool> context) {
+        return secrets(StoragePool.class, context, (pool, secret) -> true);
+    }
+
+    /** Triggers a pool when the references of its Tables change. */
+    public static InformerEventSource<Table, StoragePool> tablesOfPools(EventSourceContext<StoragePool> context) {
+        return new InformerEventSource<>(
+                InformerEventSourceConfiguration.from(Table.class, StoragePool.class)
+                        .withSecondaryToPrimaryMapper(table -> Set.of(new ResourceID(
+                                TableObserver.poolOf(table).name(),
+                                table.getMetadata().getNamespace())))
+                        .withPrimaryToSecondaryMapper((StoragePool pool) -> Set.of())
+                        .withOnAddFilter(table -> !SecretReference.of(table).isEmpty())
+                        .withOnUpdateFilter(
+                                (now, before) -> !SecretReference.of(now).equals(SecretReference.of(before)))
+                        .withOnDeleteFilter((table, stateUnknown) ->
+                                !SecretReference.of(table).isEmpty())
+                        .build(),
+                context);
+    }
+
+    private static <P extends HasMetadata> InformerEventSource<GenericKubernetesResource, P> secrets(
+            Class<P> type, EventSourceContext<P> context, BiPredicate<P, String> needsSecret) {
+        return new InformerEventSource<>(
+                InformerEventSourceConfiguration.from(new GroupVersionKind("", "v1", "Secret"), type)
+                        .withName(SECRETS)
+                        .withLabelSelector(Labels.EXTERNAL_CREDENTIALS + "=true")
+                        .withSecondaryToPrimaryMapper(secret -> context.getPrimaryCache()
+                                .list(
+                                        secret.getMetadata().getNamespace(),
+                                        primary -> needsSecret.test(
+                                                primary, secret.getMetadata().getName()))
+                                .map(ResourceID::fromResource)
+                                .collect(Collectors.toSet()))
+                        // They must not appear among the secondary resources, which are a pool's client keys.
+                        .withPrimaryToSecondaryMapper((P primary) -> Set.of())
+                        .build(),
+                context);
+    }
+
+    /** Observes what a pool needs. Requires {@link #secretsOfPools} and {@link #tablesOfPools}. */
+    @SuppressWarnings("unchecked") // an informer is a cache of its type
+    public static ObservedCredentials observe(StoragePool pool, Context<StoragePool> context) {
+        PoolNames names = PoolNames.of(pool);
+        List<Table> tables = tablesOf(
+                names, (ResourceCache<Table>) context.eventSourceRetriever().getEventSourceFor(Table.class));
+        Stream<SecretReference> generated = tables.stream()
+                .flatMap(table -> SecretReference.of(table).stream())
+                .filter(SecretReference::isGenerated);
+        return new ObservedCredentials(tables, secrets(names.namespace(), generated, context));
+    }
+
+    /** Observes what determines the problems of one Table. Requires {@link #secretsOfTables}. */
+    public static ObservedCredentials observe(Table table, Context<Table> context) {
+        List<SecretReference> references = SecretReference.of(table);
+        if (references.isEmpty()) {
+            return new ObservedCredentials(List.of(), Map.of());
+        }
+        PoolNames pool = TableObserver.poolOf(table);
+        return new ObservedCredentials(
+                tablesOf(pool, context.getPrimaryCache()), secrets(pool.namespace(), references.stream(), context));
+    }
+
+    private static List<Table> tablesOf(PoolNames pool, ResourceCache<Table> cache) {
+        return cache.list(pool.namespace(), table -> TableObserver.poolOf(table).equals(pool))
+                .toList();
+    }
+
+    /** @param lookedUp the Secrets to read from the API server unless they are cached, since they may lack the label */
+    @SuppressWarnings("unchecked") // an informer is a cache of its type
+    private static Map<String, Secret> secrets(String namespace, Stream<SecretReference> lookedUp, Context<?> context) {
+        ResourceCache<GenericKubernetesResource> labelled = (ResourceCache<GenericKubernetesResource>)
+                context.eventSourceRetriever().getEventSourceFor(GenericKubernetesResource.class, SECRETS);
+        Map<String, Secret> secrets = new HashMap<>();
+        labelled.list(namespace, any -> true).forEach(resource -> {
+            Secret secret = new Secret();
+            secret.setMetadata(resource.getMetadata());
+            secret.setType(resource.get("type"));
+            secret.setData(Objects.requireNonNullElse(resource.<Map<String, String>>get("data"), Map.of()));
+            secrets.put(resource.getMetadata().getName(), secret);
+        });
+        lookedUp.forEach(reference -> secrets.computeIfAbsent(
+                reference.secret(),
+                name -> context.getClient()
+                        .secrets()
+                        .inNamespace(namespace)
+                        .withName(name)
+                        .get()));
+        return secrets;
+    }
+}
