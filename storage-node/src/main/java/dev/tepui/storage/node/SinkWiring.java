@@ -4,6 +4,7 @@ import dev.tepui.storage.background.sink.Poster;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.background.sink.SinkObserver;
 import dev.tepui.storage.background.sink.destination.Destination;
+import dev.tepui.storage.background.sink.kafka.KafkaDestinations;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import java.security.SecureRandom;
 import java.util.function.LongSupplier;
@@ -11,9 +12,7 @@ import java.util.function.LongSupplier;
 /** Connects stream sinks to their HTTP, function and Kafka destinations. */
 record SinkWiring(Poster poster, Destination.Factory functions, ExternalCredentials credentials) {
     SinkConsumers consumers(String region, LongSupplier epochMillis, SinkObserver observer) {
-        Destination.Factory kafka = (table, sink) -> {
-            throw new UnsupportedOperationException("this build has no Kafka client");
-        };
+        Destination.Factory kafka = new KafkaDestinations(credentials, region, epochMillis);
         return new SinkConsumers(new SinkConsumers.Parts(
                 poster, credentials, functions, kafka, region, epochMillis, new SecureRandom(), observer));
     }
