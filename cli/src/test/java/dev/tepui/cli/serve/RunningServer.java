@@ -19,7 +19,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** A {@code tepui serve} process on a free port. */
-final class RunningServer implements AutoCloseable {
+public final class RunningServer implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     final Process process;
@@ -29,7 +29,7 @@ final class RunningServer implements AutoCloseable {
     private String line;
 
     /** Starts the process with its temporary files and its log in a new subdirectory of {@code parent}. */
-    RunningServer(Path parent, String... arguments) throws IOException {
+    public RunningServer(Path parent, String... arguments) throws IOException {
         Path home = Files.createTempDirectory(parent, "server");
         temporary = Files.createDirectory(home.resolve("tmp"));
         errors = home.resolve("stderr");
@@ -56,7 +56,7 @@ final class RunningServer implements AutoCloseable {
         return line;
     }
 
-    URI endpoint() throws IOException {
+    public URI endpoint() throws IOException {
         return URI.create(line().split(" ", -1)[4]);
     }
 
