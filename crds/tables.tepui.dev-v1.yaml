@@ -740,7 +740,7 @@ spec:
                       region:
                         description: "The region of the source table, such as `eu-west-1`.\
                           \ Immutable."
-                        maxLength: 64
+                        maxLength: 63
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                         type: "string"

@@ -340,7 +340,8 @@ groups:
             then resend them.
           runbook_url: "docs/monitoring.md#tepuideadletters"
       - alert: TepuiMigrationStalled
-        expr: max by (namespace, tepui_dev_pool, table) (tepui_migration_problem) == 1
+        expr: |
+          max by (namespace, tepui_dev_pool, table) (tepui_migration_problem{reason!="SourceWrittenAfterCutover"}) == 1
         for: 10m
         labels:
           severity: warning

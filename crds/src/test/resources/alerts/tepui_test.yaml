@@ -498,6 +498,8 @@ tests:
         values: 1x5 stale
       - series: tepui_migration_problem{namespace="shop", tepui_dev_pool="default", pod="default-b-0", table="orders", reason="AccessDenied"}
         values: _x6 1x14
+      - series: tepui_migration_problem{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="users", reason="SourceWrittenAfterCutover"}
+        values: 1x20
       - series: tepui_migration_problem{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="carts", reason="Throttled"}
         values: 1x5 stale
     alert_rule_test:

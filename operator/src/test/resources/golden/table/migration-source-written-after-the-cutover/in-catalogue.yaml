@@ -18,4 +18,5 @@ migration:
   definition: {source: {tableName: orders, region: eu-west-1}, reverseReplication: false, primary: Target}
   phase: CutOver
   writable: true
-  sourceStillWritten: true
+  cutoverTime: 1795435000
+  problem: {reason: SourceWrittenAfterCutover, message: The source was written.}

@@ -15,7 +15,7 @@ public record MigrationSource(
 
         @Required
         @JsonPropertyDescription("The region of the source table, such as `eu-west-1`. Immutable.")
-        @Size(min = 1, max = 64)
+        @Size(min = 1, max = 63)
         String region,
 
         @JsonPropertyDescription(

@@ -9,7 +9,7 @@ import dev.tepui.crd.v1alpha1.MigrationProblem;
  * value is unknown or does not apply, except for {@code definition} and {@code phase}.
  *
  * @param definition the migration as it was last declared
- * @param removed whether it was removed before the cutover, which pauses it
+ * @param removed whether it was removed. Before the cutover, that pauses it and is reported as a problem
  * @param writable whether the table accepts the writes of clients
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -40,4 +40,9 @@ public record MigrationState(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Verification(
             String token, long completionTime, long itemsCompared, long differences, long repaired) {}
+
+    /** Whether the migration is over, and the pool is only deleting its remains. */
+    public boolean hasEnded() {
+        return removed && problem == null;
+    }
 }

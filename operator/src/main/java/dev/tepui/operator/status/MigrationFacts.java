@@ -24,6 +24,9 @@ import java.util.Set;
 record MigrationFacts(Migration spec, MigrationState state) {
     private static final ConditionType TYPE = ConditionType.MIGRATION_SYNCED;
 
+    /** The pool keeps reporting this problem after the writes have stopped. It does not stall the migration. */
+    private static final String WRITTEN_AFTER_CUTOVER = "SourceWrittenAfterCutover";
+
     /** The problems that last until a user acts. A Secret is also missing while it is on its way to the members. */
     private static final Set<ConditionReason> STALLING = Set.of(
             ConditionReason.SOURCE_ACCESS_DENIED,
@@ -118,6 +121,7 @@ record MigrationFacts(Migration spec, MigrationState state) {
     private Optional<Fact> problem() {
         return Optional.ofNullable(state)
                 .map(MigrationState::problem)
+                .filter(problem -> !WRITTEN_AFTER_CUTOVER.equals(problem.reason()))
                 .map(problem -> unsynced(reasonOf(problem), problem.message()));
     }
 
@@ -131,6 +135,7 @@ record MigrationFacts(Migration spec, MigrationState state) {
             case "SourceNotFound",
                     "SourceRejected",
                     "SourceIsTarget",
+                    "SourceReplaced",
                     "KeySchemaMismatch",
                     "StreamDisabled",
                     "StreamViewTypeUnsupported",
@@ -144,10 +149,12 @@ record MigrationFacts(Migration spec, MigrationState state) {
 
     private Optional<Fact> sourceStillWritten() {
         return Optional.ofNullable(state)
-                .filter(MigrationState::sourceStillWritten)
+                .filter(known -> known.sourceStillWritten()
+                        || known.problem() != null
+                                && WRITTEN_AFTER_CUTOVER.equals(known.problem().reason()))
                 .map(known -> unsynced(
                         ConditionReason.SOURCE_STILL_WRITTEN,
-                        known.writable()
+                        known.cutoverTime() != null
                                 ? "A client has written to the source after the cutover, and this table lacks those"
                                         + " writes. Stop the client, or point it to this table."
                                 : "A client still writes to the source. Stop it, so that the cutover can complete."));

@@ -29,7 +29,8 @@ public final class MigrationStatusOf {
     private MigrationStatusOf() {}
 
     /** The value of {@code status.migration}; null if the table has no migration. */
-    static MigrationStatus describe(MigrationState state) {
+    static MigrationStatus describe(TableState table) {
+        MigrationState state = unlessEnded(table);
         return state == null
                 ? null
                 : new MigrationStatus(
@@ -60,6 +61,10 @@ public final class MigrationStatusOf {
                         last.repaired());
     }
 
+    private static MigrationState unlessEnded(TableState table) {
+        return table.migration() == null || table.migration().hasEnded() ? null : table.migration();
+    }
+
     private static String time(Long secondsOrNull) {
         return secondsOrNull == null
                 ? null
@@ -74,8 +79,8 @@ public final class MigrationStatusOf {
             Fact ready = facts.getFirst();
             facts.add(Fact.isUnknown(ConditionType.MIGRATION_SYNCED, ready.reason(), ready.message()));
         }
-        state.filter(known -> spec != null || known.migration() != null)
-                .ifPresent(known -> new MigrationFacts(spec, known.migration()).addTo(facts));
+        state.filter(known -> spec != null || unlessEnded(known) != null)
+                .ifPresent(known -> new MigrationFacts(spec, unlessEnded(known)).addTo(facts));
     }
 
     /** The longest delay until the next poll; empty unless a migration is out of sync. Every poll may be a write. */

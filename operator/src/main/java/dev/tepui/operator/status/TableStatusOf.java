@@ -370,7 +370,7 @@ public final class TableStatusOf {
         status.setVectorIndexesDescriptions(indexes.vectors());
         status.setTimeToLive(timeToLive(state.timeToLive()));
         status.setStreamSinks(SinkStatusOf.entries(state));
-        status.setMigration(MigrationStatusOf.describe(state.migration()));
+        status.setMigration(MigrationStatusOf.describe(state));
         status.setCreationDateTime(
                 Instant.ofEpochSecond((long) state.createdAt()).toString());
         String region = observed.pool().map(pool -> pool.getSpec().getRegion()).orElse("");
