@@ -1,0 +1,60 @@
+package dev.tepui.storage.background.migration;
+
+import dev.tepui.storage.model.migration.MigrationProgress.Problem;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** The retries of one activity: when the next attempt is due, and what the status shows meanwhile. Thread-safe. */
+final class Backoff {
+    private static final long PAUSE_MIN_MILLIS = 50;
+    private static final long PAUSE_MAX_MILLIS = 5_000;
+
+    /** A transient failure is reported only if it lasts this long. */
+    private static final long REPORT_AFTER_MILLIS = 2_000;
+
+    private final LongSupplier monotonicMillis;
+    private final Consumer<RuntimeException> log;
+    private int failures;
+    private long failingSinceMillis;
+    private long dueMillis;
+    private Problem problem;
+
+    Backoff(LongSupplier monotonicMillis, Consumer<RuntimeException> log) {
+        this.monotonicMillis = monotonicMillis;
+        this.log = log;
+    }
+
+    /** Returns the pause after a number of earlier failures. It has jitter, so that retries spread out. */
+    static long pauseMillis(int failures) {
+        long most = Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(failures, 10));
+        return ThreadLocalRandom.current().nextLong(most / 2, most + 1);
+    }
+
+    synchronized void failed(RuntimeException failure) {
+        long now = monotonicMillis.getAsLong();
+        if (failures == 0) {
+            failingSinceMillis = now;
+        }
+        dueMillis = now + pauseMillis(failures++);
+        if (!Problems.isTransient(failure) || now - failingSinceMillis >= REPORT_AFTER_MILLIS) {
+            problem = Problems.of(failure);
+            log.accept(failure);
+        }
+    }
+
+    synchronized void succeeded() {
+        failures = 0;
+        problem = null;
+    }
+
+    /** Returns the time until the next attempt is due; 0 if it is. */
+    synchronized long waitMillis() {
+        return failures == 0 ? 0 : Math.max(0, dueMillis - monotonicMillis.getAsLong());
+    }
+
+    /** Returns the problem to report, or null. */
+    synchronized Problem problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,227 @@
+package dev.tepui.storage.background.migration;
+
+import dev.tepui.storage.background.bulk.Pause;
+import dev.tepui.storage.background.job.LoadWindow;
+import dev.tepui.storage.background.migration.MigrationPlanner.Decision;
+import dev.tepui.storage.background.migration.MigrationPlanner.StreamStatus;
+import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.model.migration.Migration;
+import dev.tepui.storage.model.migration.MigrationProgress;
+import dev.tepui.storage.model.migration.MigrationProgress.Problem;
+import dev.tepui.storage.model.migration.MigrationSpec;
+import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.migration.MigrationFencedException;
+import dev.tepui.storage.pool.migration.MigrationSession;
+import dev.tepui.storage.pool.placement.Scheduler;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a migration for one epoch. Each round consumes a batch of the source's stream, performs the step that
+ * {@link MigrationPlanner} decides, and saves a checkpoint if one is due. One thread does all three, so the cutover
+ * never overtakes a change that has been received.
+ */
+final class MigrationAttempt implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MigrationAttempt.class);
+
+    private static final long REVERSE_BACKLOG_MILLIS = 1_000;
+
+    private final MigrationContext context;
+    private final MigrationSession session;
+    private final ProgressRecorder recorder;
+    private final SourceFeed feed;
+    private final TableSweeps sweeps;
+    private final Backoff following;
+    private final Backoff stepping;
+    private final Backoff measuring;
+    private final Backoff saving;
+    private long requestedMillis;
+    private long backlogDueMillis;
+    private String reverseFailure;
+    private boolean isOver;
+
+    MigrationAttempt(
+            MigrationContext context, MigrationSession session, SourceTable source, Consumer<RuntimeException> log) {
+        this.context = context;
+        this.session = session;
+        Scheduler scheduler = context.scheduler();
+        recorder = new ProgressRecorder(session, scheduler);
+        Transfer transfer = transfer(context, session, source);
+        feed = new SourceFeed(context, source, transfer, recorder);
+        sweeps = new TableSweeps(context, transfer, recorder, log);
+        following = new Backoff(scheduler::nowMillis, log);
+        stepping = new Backoff(scheduler::nowMillis, log);
+        measuring = new Backoff(scheduler::nowMillis, log);
+        saving = new Backoff(scheduler::nowMillis, log);
+        backlogDueMillis = scheduler.nowMillis();
+    }
+
+    private Transfer transfer(MigrationContext context, MigrationSession session, SourceTable source) {
+        Table table = session.table();
+        Scheduler scheduler = context.scheduler();
+        ItemKeys keys = ItemKeys.of(table);
+        // The stream has its own window, so that a copy cannot starve it.
+        StreamApplier stream = new StreamApplier(new SessionItems(session, new LoadWindow(), scheduler), keys);
+        long units = table.migration().spec().copy().maxReadCapacityUnits();
+        return new Transfer(
+                new SourceReader(source, scheduler, context.permits(), stream::nextSequence, units),
+                () -> SourceCheck.check(
+                        table, source.describe(), recorder.state().sourceId()),
+                new SessionItems(session, context.copyWindow(), scheduler),
+                stream,
+                keys,
+                context.permits(),
+                context.epochMillis());
+    }
+
+    /** Returns what the status shows. Thread-safe. */
+    MigrationProgress progress() {
+        return recorder.saved();
+    }
+
+    /** Returns when the epoch is over. Throws {@link MigrationFencedException} if the pool has noticed that first. */
+    void run() throws InterruptedException {
+        for (Table table = currentTable(); table != null && !isOver; table = currentTable()) {
+            round(table);
+        }
+    }
+
+    /** Returns null if this attempt may not continue. */
+    private Table currentTable() {
+        Table claimed = session.table();
+        Table table = context.tables().current().get(claimed.name());
+        boolean continues = table != null
+                && table.number() == claimed.number()
+                && table.migration() != null
+                && table.migration().isRunnable()
+                && table.migration().epoch() <= session.epoch();
+        return continues ? table : null;
+    }
+
+    private void round(Table table) throws InterruptedException {
+        Migration migration = table.migration();
+        if (!tryRun(following, () -> feed.advance(table))) {
+            Pause.await(context.scheduler(), SourceFeed.POLL_MILLIS);
+        }
+        sweeps.collect();
+        if (feed.hasGap()) {
+            // A new epoch fences the writes in flight, which could otherwise land after the next verification.
+            recorder.update(RunnerState::afterGap);
+            recorder.save(decide(migration, null), null);
+            isOver = true;
+            return;
+        }
+        tryRun(measuring, () -> measureReverseBacklog(table));
+        Decision decision = decide(migration, feed.status());
+        tryRun(stepping, () -> perform(decision, table));
+        if (!isOver) {
+            tryRun(saving, () -> recorder.saveIfDue(decision, problem(migration)));
+        }
+    }
+
+    private Decision decide(Migration migration, StreamStatus stream) {
+        long now = context.nowMillis();
+        if (migration.spec().primary() == MigrationSpec.Primary.SOURCE) {
+            requestedMillis = 0;
+        } else if (requestedMillis == 0) {
+            requestedMillis = now;
+        }
+        return MigrationPlanner.decide(new MigrationPlanner.Facts(
+                migration, recorder.state(), recorder.current(), stream, requestedMillis, now));
+    }
+
+    /** Runs a task unless it is backing off, and returns whether it has succeeded. */
+    private static boolean tryRun(Backoff backoff, Workers.Task task) throws InterruptedException {
+        if (backoff.waitMillis() > 0) {
+            return false;
+        }
+        try {
+            task.run();
+            backoff.succeeded();
+            return true;
+        } catch (MigrationFencedException fenced) {
+            throw fenced;
+        } catch (RuntimeException failure) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            backoff.failed(failure);
+            return false;
+        }
+    }
+
+    private void perform(Decision decision, Table table) throws InterruptedException {
+        MigrationSpec spec = table.migration().spec();
+        switch (decision.step()) {
+            case COPY -> sweeps.copy(spec.copy());
+            case VERIFY -> sweeps.verify(spec);
+            case CUT_OVER -> cutOver(decision, table);
+            case ROLL_BACK -> tryFinishRollback(decision, table);
+            default -> {
+                sweeps.close();
+                if (decision.phase() != MigrationProgress.Phase.STARTING) {
+                    // The user has withdrawn the request for the verification in progress, if there is one.
+                    recorder.update(state -> state.withVerification(null));
+                }
+            }
+        }
+    }
+
+    private void cutOver(Decision decision, Table table) throws InterruptedException {
+        sweeps.close();
+        long now = context.nowMillis();
+        recorder.recordReverse(table.migration().spec().reverseReplication() ? now : 0);
+        recorder.save(decision, null);
+        Stages.await(session.cutOver(now));
+        LOG.info("cut over a migration table={}", table.name());
+    }
+
+    private void tryFinishRollback(Decision decision, Table table) throws InterruptedException {
+        if (Stages.await(session.isReverseDrained())) {
+            recorder.update(RunnerState::afterRollback);
+            recorder.save(decision, null);
+            Stages.await(session.finishRollback());
+            isOver = true;
+            LOG.info("rolled back a migration table={}", table.name());
+        }
+    }
+
+    private void measureReverseBacklog(Table table) throws InterruptedException {
+        String capture = table.migration().reverseCapture();
+        if (capture == null) {
+            reverseFailure = null;
+        } else if (context.scheduler().nowMillis() >= backlogDueMillis) {
+            long readMillis = context.nowMillis();
+            ReverseBacklog backlog = ReverseBacklog.read(context.groups(), table.number(), capture);
+            recorder.recordReverse(backlog.caughtUpMillis(readMillis));
+            reverseFailure = backlog.failure();
+            backlogDueMillis = context.scheduler().nowMillis() + REVERSE_BACKLOG_MILLIS;
+        }
+    }
+
+    private Problem problem(Migration migration) {
+        long foreignWrites = migration.stage() == Migration.Stage.INBOUND
+                ? 0
+                : recorder.state().foreignWrites();
+        return Stream.of(
+                        reverseFailure == null ? null : Problems.reverseReplication(reverseFailure),
+                        following.problem(),
+                        feed.problem(),
+                        stepping.problem(),
+                        sweeps.problem(),
+                        measuring.problem(),
+                        foreignWrites == 0 ? null : Problems.foreignWrites(foreignWrites))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public void close() {
+        sweeps.close();
+        feed.close();
+    }
+}

@@ -1,0 +1,33 @@
+package dev.tepui.storage.background.migration;
+
+import dev.tepui.storage.background.job.LoadWindow;
+import dev.tepui.storage.background.migration.source.SourceExport;
+import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.model.migration.MigrationSpec;
+import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.Scheduler;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * What the runners of a node share.
+ *
+ * @param epochMillis the pool's clock
+ * @param sources creates a client, which the caller closes
+ * @param exports reads the manifests of an export; blocks
+ * @param copyWindow paces the writes of all copies and repairs
+ */
+record MigrationContext(
+        Groups groups,
+        Tables tables,
+        Scheduler scheduler,
+        LongSupplier epochMillis,
+        Function<MigrationSpec.Source, SourceTable> sources,
+        Function<MigrationSpec.Export, SourceExport> exports,
+        PagePermits permits,
+        LoadWindow copyWindow) {
+    long nowMillis() {
+        return epochMillis.getAsLong();
+    }
+}

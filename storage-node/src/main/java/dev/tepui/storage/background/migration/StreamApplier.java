@@ -1,0 +1,86 @@
+package dev.tepui.storage.background.migration;
+
+import dev.tepui.storage.background.migration.source.SourceChange;
+import dev.tepui.storage.background.migration.source.StreamFollower;
+import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.pool.migration.MigrationWrite;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Applies the source's stream to the target, and issues the sequences that order all writes of a runner.
+ *
+ * <p>A change takes its sequence when it is applied, and a read of the source takes one before it starts. A read
+ * therefore wins only over changes that it already reflects. A change can win over a newer read, but then the later
+ * changes of that item still follow. Thread-safe; one thread applies.
+ */
+final class StreamApplier {
+    /** Record times are rounded and come from another clock, so they show progress only with this margin. */
+    private static final long RECORD_TIME_MARGIN_MILLIS = 2_000;
+
+    private final TargetItems target;
+    private final ItemKeys keys;
+    private final AtomicLong sequence = new AtomicLong();
+    private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+    private long appliedMillis;
+
+    /** Finds out which of some items the stream leaves unchanged. */
+    final class Watch implements AutoCloseable {
+        private final Set<Bytes> unchanged = ConcurrentHashMap.newKeySet();
+
+        boolean isUnchanged(Bytes position) {
+            return unchanged.contains(position);
+        }
+
+        @Override
+        public void close() {
+            watches.remove(this);
+        }
+    }
+
+    StreamApplier(TargetItems target, ItemKeys keys) {
+        this.target = target;
+        this.keys = keys;
+    }
+
+    long nextSequence() {
+        return sequence.incrementAndGet();
+    }
+
+    /** Applies a batch. After a failure, apply the same batch again. */
+    void apply(StreamFollower.Batch batch) throws InterruptedException {
+        target.write(batch.changes().stream()
+                .map(change -> change.newImage() == null
+                        ? MigrationWrite.delete(change.key(), nextSequence())
+                        : MigrationWrite.put(change.newImage(), nextSequence()))
+                .toList());
+        if (!watches.isEmpty()) {
+            for (SourceChange change : batch.changes()) {
+                Bytes position = keys.position(change.key());
+                watches.forEach(watch -> watch.unchanged.remove(position));
+            }
+        }
+        advance(Math.max(batch.caughtUpMillis(), batch.progressMillis() - RECORD_TIME_MARGIN_MILLIS));
+    }
+
+    Watch watch(List<Bytes> positions) {
+        Watch watch = new Watch();
+        watch.unchanged.addAll(positions);
+        watches.add(watch);
+        return watch;
+    }
+
+    /** Waits until the changes before a time have been applied. On a busy shard, this relies on the source's clock. */
+    synchronized void awaitApplied(long epochMillis) throws InterruptedException {
+        while (appliedMillis < epochMillis) {
+            wait();
+        }
+    }
+
+    private synchronized void advance(long millis) {
+        appliedMillis = Math.max(appliedMillis, millis);
+        notifyAll();
+    }
+}

@@ -1,0 +1,154 @@
+package dev.tepui.storage.background.migration;
+
+import dev.tepui.storage.background.migration.ItemRepair.Suspect;
+import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Item;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Compares every item of the source and the target by value, and repairs the target. It first scans the source for
+ * missing and different items, and then the target for extra ones. The stream must be applied meanwhile. Thread-safe.
+ */
+final class VerificationRun {
+    /** With a greater lag, too many items would differ only because their changes are in flight. */
+    private static final long LAG_MAX_MILLIS = 10_000;
+
+    /** Suspects are collected across pages, because each repair may wait for the stream. */
+    private static final long SUSPECTS_MAX_BYTES = 256 << 10;
+
+    private static final long SUSPECTS_MAX_MILLIS = 10_000;
+    private static final int SUSPECT_OVERHEAD_BYTES = 100;
+
+    /** A page's suspects, and the progress after it. */
+    private record Compared(List<Suspect> suspects, Segment next) {}
+
+    private interface Pages {
+        Compared after(Segment at) throws InterruptedException;
+    }
+
+    private final Transfer transfer;
+    private final Workers workers;
+    private final String token;
+    private final int sourceSegments;
+
+    /** The segments of the source, followed by the pass over the target. */
+    private final List<Segment> segments;
+
+    private long differences;
+
+    VerificationRun(Transfer transfer, Workers workers, RunnerState.Verification from) {
+        this.transfer = transfer;
+        this.workers = workers;
+        this.token = from.token();
+        this.sourceSegments = from.source().size();
+        this.segments = new ArrayList<>(from.source());
+        this.segments.add(from.target());
+        this.differences = from.differences();
+    }
+
+    void start() {
+        workers.start(this::verify);
+    }
+
+    /** Returns the progress. All items before its cursors have been repaired. It ends with the target's segment. */
+    synchronized RunnerState.Verification progress() {
+        return new RunnerState.Verification(
+                token, List.copyOf(segments.subList(0, sourceSegments)), segments.getLast(), differences);
+    }
+
+    private void verify() throws InterruptedException {
+        transfer.stream().awaitApplied(transfer.epochMillis().getAsLong() - LAG_MAX_MILLIS);
+        // The sums are not stored. Without them, every key of the target is looked up in the source.
+        boolean hasSums = Segment.items(progress().source()) == 0;
+        KeySums sums = new KeySums();
+        List<Thread> scans = IntStream.range(0, sourceSegments)
+                .mapToObj(segment -> workers.start(() -> pass(segment, at -> compareSource(segment, at, sums))))
+                .toList();
+        for (Thread scan : scans) {
+            scan.join();
+        }
+        if (hasSums) {
+            subtractTarget(sums);
+        }
+        if (hasSums && !sums.anyDiffers()) {
+            commit(sourceSegments, Segment.START.after(null, 0), 0);
+        } else {
+            pass(sourceSegments, at -> listTarget(at, position -> !hasSums || sums.differs(position)));
+        }
+    }
+
+    private void pass(int segment, Pages pages) throws InterruptedException {
+        for (Segment at = segment(segment); !at.done(); at = segment(segment)) {
+            List<Suspect> suspects = new ArrayList<>();
+            long endMillis = transfer.epochMillis().getAsLong() + SUSPECTS_MAX_MILLIS;
+            do {
+                Segment before = at;
+                Compared page = workers.retry(() -> pages.after(before));
+                suspects.addAll(page.suspects());
+                at = page.next();
+            } while (!at.done()
+                    && !suspects.isEmpty()
+                    && bytes(suspects) < SUSPECTS_MAX_BYTES
+                    && transfer.epochMillis().getAsLong() < endMillis);
+            commit(segment, at, new ItemRepair(transfer, workers).repair(suspects));
+        }
+    }
+
+    private static long bytes(List<Suspect> suspects) {
+        return suspects.stream()
+                .mapToLong(suspect -> suspect.position().array().length + SUSPECT_OVERHEAD_BYTES)
+                .sum();
+    }
+
+    private Compared compareSource(int segment, Segment at, KeySums sums) throws InterruptedException {
+        return transfer.source().scan(segment, sourceSegments, at, (items, next, sequence) -> {
+            List<Suspect> suspects = new ArrayList<>();
+            for (List<Item> chunk : Chunks.forReads(items, Chunks::sizeOf)) {
+                List<Item> present = transfer.target().get(chunk);
+                for (int i = 0; i < chunk.size(); i++) {
+                    if (!ItemEquality.equal(chunk.get(i), present.get(i))) {
+                        suspects.add(suspect(chunk.get(i)));
+                    }
+                }
+            }
+            items.forEach(item -> sums.addSourceKey(transfer.keys().position(item)));
+            return new Compared(suspects, next);
+        });
+    }
+
+    private void subtractTarget(KeySums sums) throws InterruptedException {
+        for (Segment at = Segment.START; !at.done(); ) {
+            Segment before = at;
+            Compared page = workers.retry(() -> listTarget(before, position -> true));
+            page.suspects().forEach(item -> sums.subtractTargetKey(item.position()));
+            at = page.next();
+        }
+    }
+
+    private Compared listTarget(Segment at, Predicate<Bytes> isSuspect) throws InterruptedException {
+        return transfer.permits().with(() -> {
+            TargetItems.Page page = transfer.target().scan(at.cursor());
+            List<Suspect> suspects = page.items().stream()
+                    .map(this::suspect)
+                    .filter(suspect -> isSuspect.test(suspect.position()))
+                    .toList();
+            return new Compared(suspects, at.after(page.next(), page.items().size()));
+        });
+    }
+
+    private Suspect suspect(Item item) {
+        return new Suspect(transfer.keys().position(item), Chunks.sizeOf(item));
+    }
+
+    private synchronized Segment segment(int segment) {
+        return segments.get(segment);
+    }
+
+    private synchronized void commit(int segment, Segment at, long repaired) {
+        segments.set(segment, at);
+        differences += repaired;
+    }
+}

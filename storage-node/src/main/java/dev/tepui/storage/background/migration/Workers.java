@@ -1,0 +1,88 @@
+package dev.tepui.storage.background.migration;
+
+import dev.tepui.storage.background.bulk.Pause;
+import dev.tepui.storage.model.migration.MigrationProgress.Problem;
+import dev.tepui.storage.pool.placement.Scheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** The virtual threads of one copy or verification, which retry every failure until they are closed. Thread-safe. */
+final class Workers implements AutoCloseable {
+    /** Work that blocks. */
+    interface Task {
+        void run() throws InterruptedException;
+    }
+
+    /** One attempt of an operation that is safe to repeat. */
+    interface Attempt<T> {
+        T run() throws InterruptedException;
+    }
+
+    private final Scheduler scheduler;
+    private final Consumer<RuntimeException> log;
+    private final List<Thread> threads = new ArrayList<>();
+    private final Set<Backoff> failing = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    Workers(Scheduler scheduler, Consumer<RuntimeException> log) {
+        this.scheduler = scheduler;
+        this.log = log;
+    }
+
+    /** Starts a task, which starts again if it fails outside {@link #retry}. */
+    synchronized Thread start(Task task) {
+        Thread thread = Thread.ofVirtual().name("migration-worker").start(() -> {
+            try {
+                retry(() -> {
+                    task.run();
+                    return null;
+                });
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        threads.add(thread);
+        return thread;
+    }
+
+    /** Repeats an attempt with backoff until it succeeds. */
+    <T> T retry(Attempt<T> attempt) throws InterruptedException {
+        Backoff backoff = new Backoff(scheduler::nowMillis, log);
+        try {
+            while (!closed) {
+                try {
+                    return attempt.run();
+                } catch (RuntimeException failure) {
+                    if (!closed) {
+                        backoff.failed(failure);
+                        failing.add(backoff);
+                        Pause.await(scheduler, backoff.waitMillis());
+                    }
+                }
+            }
+            throw new InterruptedException();
+        } finally {
+            failing.remove(backoff);
+        }
+    }
+
+    /** Returns the problem of any worker, or null. */
+    Problem problem() {
+        return failing.stream()
+                .map(Backoff::problem)
+                .filter(Objects::nonNull)
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Interrupts the threads without waiting. Their remaining writes are harmless, because they have versions. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        threads.forEach(Thread::interrupt);
+    }
+}
