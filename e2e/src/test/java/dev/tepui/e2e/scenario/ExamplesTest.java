@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 
 /** Applies every example file that contains Tepui resources, checks that it works, and removes it. */
 class ExamplesTest {
-    /** Examples of software that uses Tepui resources. They have their own tests. */
-    private static final Set<String> OTHERS = Set.of("application.yaml", "apps", "testing", "prices.yaml");
+    /** Examples of software that uses Tepui resources, or that need AWS. They have their own tests. */
+    private static final Set<String> OTHERS =
+            Set.of("application.yaml", "apps", "testing", "prices.yaml", "migration.yaml");
 
     @ClusterTest
     void shouldServeEveryExample(TestCluster cluster) throws IOException {

@@ -34,6 +34,7 @@ import dev.tepui.storage.background.maintenance.TableAutoscaler;
 import dev.tepui.storage.background.maintenance.TimeMarker;
 import dev.tepui.storage.background.maintenance.TransactionRecovery;
 import dev.tepui.storage.background.maintenance.VectorLoader;
+import dev.tepui.storage.background.migration.MigrationWork;
 import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.Replica;
@@ -41,6 +42,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
@@ -125,6 +127,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final TableStepRunner tableWork;
     private final ChangeLogTrimmer trimming;
     private final RegionWork regions;
+    private final MigrationWork migrations;
     private final DeliveryScheduler deliveries;
     private final ExpiryIndexer expiryIndexing;
     private final ExpirySweeper expirySweeping;
@@ -146,7 +149,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final ThreadPoolExecutor executor = executor();
 
     /** Creates the workers; {@link #start} starts them. */
-    public BackgroundWork(Parts parts, Limits limits) {
+    public BackgroundWork(Parts parts, Limits limits, ExternalCredentials credentials) {
         PoolMember pool = parts.pool();
         long streamRetentionMillis = limits.streamRetentionMillis();
         Groups groups = pool.groups();
@@ -159,6 +162,7 @@ public final class BackgroundWork implements AutoCloseable {
                 scheduler);
         trimming = trimming(pool, scheduler, streamRetentionMillis);
         regions = new RegionWork(pool, scheduler, executor, parts.regions());
+        migrations = new MigrationWork(pool, scheduler, migrationParts(parts, credentials));
         deliveries = new DeliveryScheduler(
                 new DeliveryScheduler.Parts(groups, scheduler, executor, parts.observer()),
                 new DeliveryScheduler.Scope(
@@ -238,6 +242,11 @@ public final class BackgroundWork implements AutoCloseable {
                         parts.objectStores().ofPool() != null));
     }
 
+    private static MigrationWork.Parts migrationParts(Parts parts, ExternalCredentials credentials) {
+        return new MigrationWork.Parts(
+                credentials, parts.objectStores(), parts.exchange().model());
+    }
+
     private static ChangeLogTrimmer trimming(PoolMember pool, Scheduler scheduler, long retentionMillis) {
         return new ChangeLogTrimmer(
                 new ChangeLogTrimmer.Parts(pool.groups(), pool.tables()::current, pool::leads, scheduler),
@@ -315,7 +324,8 @@ public final class BackgroundWork implements AutoCloseable {
                                 table,
                                 parts.pool().hotKeys().counters()),
                         parts.sinks().of(table),
-                        regions.consumers(table))
+                        regions.consumers(table),
+                        migrations.consumers(table))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -338,6 +348,7 @@ public final class BackgroundWork implements AutoCloseable {
         trimming.start();
         deliveries.start();
         regions.start();
+        migrations.start();
         expiryIndexing.start();
         expirySweeping.start();
         timeMarking.start();
@@ -364,6 +375,11 @@ public final class BackgroundWork implements AutoCloseable {
     /** Returns the background tasks for global tables. */
     public RegionWork regions() {
         return regions;
+    }
+
+    /** Returns the runners of live migrations. */
+    public MigrationWork migrations() {
+        return migrations;
     }
 
     /** Returns the task that deletes expired items. */
@@ -407,6 +423,7 @@ public final class BackgroundWork implements AutoCloseable {
         trimming.close();
         deliveries.close();
         regions.close();
+        migrations.close();
         expiryIndexing.close();
         expirySweeping.close();
         timeMarking.close();

@@ -183,7 +183,8 @@ public final class Node implements AutoCloseable {
                             archiveMetrics,
                             importExportContext(model, provisioning),
                             regions.outside(provisioning, model)),
-                    workLimits());
+                    workLimits(),
+                    credentials);
             deliveryMetrics.watch(work.deliveries()::statuses, metrics);
             pool.locals().onChanges(work.deliveries()::changed);
             listenForMembers();

@@ -5,6 +5,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.node.metrics.HotKeyMetrics;
+import dev.tepui.storage.node.metrics.MigrationMetrics;
 import dev.tepui.storage.node.metrics.NodeMetrics;
 import dev.tepui.storage.node.metrics.RecoveryMetrics;
 import dev.tepui.storage.node.metrics.TableLimitMetrics;
@@ -50,6 +51,7 @@ record PoolCollectors(
         metrics.register(new TableLimitMetrics(pool.locals()::catalogue));
         metrics.register(
                 new HotKeyMetrics(pool.locals()::catalogue, pool.hotKeys().counters()));
+        metrics.register(new MigrationMetrics(work.migrations()::statuses, pool.clock()::timestampMillis));
         metrics.register(new RecoveryMetrics(new RecoveryMetrics.Sources(
                 pool.locals()::catalogue,
                 pool.router()::count,

@@ -361,6 +361,38 @@ public enum Metric {
             "Time until a TLS certificate of this member expires; negative after it has expired. The label"
                     + " use is \"api\", or \"members\" for connections between members.",
             "use"),
+    MIGRATION_PHASE(
+            "tepui_migration_phase",
+            "1 for the current phase of a live migration. Only the catalogue's leader exports migration metrics.",
+            "table",
+            "phase"),
+    MIGRATION_LAG_SECONDS(
+            "tepui_migration_lag_seconds",
+            "How far a migrating table is behind its source, before the cutover. +Inf while that is unknown.",
+            "table"),
+    MIGRATION_REVERSE_LAG_SECONDS(
+            "tepui_migration_reverse_lag_seconds",
+            "How far the source is behind the table during reverse replication. +Inf while that is unknown.",
+            "table"),
+    MIGRATION_ITEMS_COPIED("tepui_migration_items_copied", "Items of a migration's initial copy so far.", "table"),
+    MIGRATION_CHANGES_APPLIED(
+            "tepui_migration_changes_applied",
+            "Changes that a migration has applied from the source's stream.",
+            "table"),
+    MIGRATION_VERIFICATION_DIFFERENCES(
+            "tepui_migration_verification_differences",
+            "Items that differed from the source in a migration's last verification, and were repaired.",
+            "table"),
+    MIGRATION_PROBLEM(
+            "tepui_migration_problem",
+            "1 while a migration has a problem. The reason is that of status.migration.problem.",
+            "table",
+            "reason"),
+    MIGRATION_SOURCE_STILL_WRITTEN(
+            "tepui_migration_source_still_written",
+            "1 if writes to the source delay a cutover, or if another client has written to the source after the"
+                    + " cutover and within the last five minutes; otherwise 0.",
+            "table"),
     TASK_LAST_SUCCESS_AGE_SECONDS(
             "tepui_background_task_last_success_age_seconds",
             "Time since a background task last succeeded, or since it started if it has not succeeded yet."
