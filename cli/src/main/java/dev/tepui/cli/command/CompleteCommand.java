@@ -52,12 +52,11 @@ final class CompleteCommand implements Runnable {
         List<String> typed = new ArrayList<>(all.subList(all.indexOf(spec.name()) + 1, all.size()));
         String partial = typed.isEmpty() ? "" : typed.removeLast();
         CommandLine parser = Plugin.commandLine();
-        parser.getCommandSpec().parser().collectErrors(true);
-        parser.getSubcommands()
-                .values()
-                .forEach(command -> command.getCommandSpec().parser().collectErrors(true));
-        ParseResult parsed = parser.parseArgs(typed.toArray(String[]::new));
-        ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
+        tolerateErrors(parser);
+        ParseResult command = parser.parseArgs(typed.toArray(String[]::new));
+        while (command.hasSubcommand()) {
+            command = command.subcommand();
+        }
         OptionSpec option =
                 typed.isEmpty() ? null : command.commandSpec().optionsMap().get(typed.getLast());
         boolean isValue = option != null && option.arity().max() > 0;
@@ -71,6 +70,11 @@ final class CompleteCommand implements Runnable {
                 .sorted()
                 .forEach(out::println);
         out.println(NO_FILES);
+    }
+
+    private static void tolerateErrors(CommandLine command) {
+        command.getCommandSpec().parser().collectErrors(true);
+        command.getSubcommands().values().forEach(CompleteCommand::tolerateErrors);
     }
 
     private Stream<String> words(Plugin plugin, ParseResult parsed, String partial) {

@@ -28,6 +28,7 @@ import picocli.CommandLine.TypeConversionException;
             TopCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            MigrateCommand.class,
             RecoverCommand.class,
             ReportCommand.class,
             CompletionCommand.class,
@@ -38,7 +39,7 @@ import picocli.CommandLine.TypeConversionException;
             "0:Success.",
             "1:The command failed.",
             "2:The arguments are invalid.",
-            "3:The command found a problem in the pool.",
+            "3:The command found a problem in the pool, or in the source of a migration.",
             "4:The command stopped waiting. The operation continues."
         })
 public final class Plugin {
@@ -120,6 +121,11 @@ public final class Plugin {
 
     Cluster openCluster() {
         return Cluster.open(kubeconfig, context, namespace);
+    }
+
+    /** The namespace that the user has specified, or null. */
+    String namespace() {
+        return namespace;
     }
 
     Format format() {

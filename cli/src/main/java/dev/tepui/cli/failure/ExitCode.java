@@ -9,7 +9,7 @@ public final class ExitCode {
     /** The arguments are invalid. */
     public static final int USAGE = 2;
 
-    /** The command has found a problem in the pool. */
+    /** The command has found a problem in the pool, or in the source of a migration. */
     public static final int UNHEALTHY = 3;
 
     /** The command has stopped waiting, and the operation continues in the cluster. */

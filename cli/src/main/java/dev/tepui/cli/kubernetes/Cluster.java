@@ -10,6 +10,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -117,6 +118,15 @@ public final class Cluster implements AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new CommandException("The namespace " + namespace() + " has no Table " + name
                         + ". List them with: kubectl get tables.tepui.dev"));
+    }
+
+    /** Throws {@link CommandException} if the Secret does not exist. */
+    public Secret secret(String name) {
+        Secret secret = client.secrets().withName(name).get();
+        if (secret == null) {
+            throw new CommandException("The namespace " + namespace() + " has no Secret " + name + ".");
+        }
+        return secret;
     }
 
     public <T extends HasMetadata> List<T> list(Class<T> type) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * The AWS credentials of a pool's client. They come only from sources that Kubernetes lets the user read.
@@ -24,9 +25,8 @@ public record Credentials(String accessKeyId, String secretAccessKey, String ses
 
     /** Reads the access key in a Secret. */
     public static Credentials ofSecret(Cluster cluster, String name) {
-        Secret secret;
         try {
-            secret = cluster.client().secrets().withName(name).get();
+            return of(cluster.secret(name));
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
@@ -34,10 +34,14 @@ public record Credentials(String accessKeyId, String secretAccessKey, String ses
             throw new CommandException(
                     FailureText.of(e) + ". Select other credentials with --secret or --service-account.");
         }
-        if (secret == null) {
-            throw new CommandException("The namespace " + cluster.namespace() + " has no Secret " + name + ".");
-        }
-        return new Credentials(value(secret, "AWS_ACCESS_KEY_ID"), value(secret, "AWS_SECRET_ACCESS_KEY"), null);
+    }
+
+    /** Reads the keys of a Secret that are named like the variables of AWS SDKs. */
+    public static Credentials of(Secret secret) {
+        return new Credentials(
+                required(secret, "AWS_ACCESS_KEY_ID"),
+                required(secret, "AWS_SECRET_ACCESS_KEY"),
+                value(secret, "AWS_SESSION_TOKEN").orElse(null));
     }
 
     /** Starts a session with the permissions of a ServiceAccount. */
@@ -61,12 +65,17 @@ public record Credentials(String accessKeyId, String secretAccessKey, String ses
                 session.required("Token").asText());
     }
 
-    private static String value(Secret secret, String key) {
-        String encoded = secret.getData().get(key);
-        if (encoded == null) {
-            throw new CommandException("The Secret " + secret.getMetadata().getName() + " has no " + key + ".");
-        }
-        return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8).strip();
+    /** The text under a key of a Secret; empty if it is missing or blank. */
+    public static Optional<String> value(Secret secret, String key) {
+        return Optional.ofNullable(secret.getData().get(key))
+                .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8).strip())
+                .filter(text -> !text.isEmpty());
+    }
+
+    private static String required(Secret secret, String key) {
+        return value(secret, key)
+                .orElseThrow(() -> new CommandException(
+                        "The Secret " + secret.getMetadata().getName() + " has no " + key + "."));
     }
 
     /** Omits the secrets. */

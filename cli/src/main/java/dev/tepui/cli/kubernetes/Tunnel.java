@@ -8,7 +8,6 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -17,14 +16,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * A plaintext endpoint on the loopback interface for the DynamoDB API of a pool. Each connection is forwarded to a
@@ -184,27 +179,19 @@ public final class Tunnel implements AutoCloseable {
     }
 
     private Socket secure(Socket plain) throws IOException, GeneralSecurityException {
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
-        for (Certificate authority :
-                CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(caBundle()))) {
-            trusted.setCertificateEntry("ca-" + trusted.size(), authority);
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        context.init(null, CaBundle.trustManagers(caBundle()), null);
         return context.getSocketFactory().createSocket(plain, "localhost", API_TLS_PORT, true);
     }
 
-    private byte[] caBundle() {
+    private String caBundle() {
         String name = Names.of(pool) + "-ca";
         ConfigMap bundle = cluster.client().configMaps().withName(name).get();
         if (bundle == null || !bundle.getData().containsKey("ca.crt")) {
             throw new CommandException("The pool accepts only TLS, but the ConfigMap " + name
                     + " has no CA certificate. Check the pool's condition TLSReady.");
         }
-        return bundle.getData().get("ca.crt").getBytes(StandardCharsets.UTF_8);
+        return bundle.getData().get("ca.crt");
     }
 
     @Override

@@ -53,6 +53,8 @@ final class PoolProblems {
                     ConditionReason.UPDATING,
                     ConditionReason.BACKFILLING,
                     ConditionReason.RESTORING,
+                    ConditionReason.COPYING,
+                    ConditionReason.VERIFYING,
                     ConditionReason.ENCRYPTING_FILES,
                     ConditionReason.LOAD_UNKNOWN)
             .map(ConditionReason::value)

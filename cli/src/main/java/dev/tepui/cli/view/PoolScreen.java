@@ -21,6 +21,9 @@ public final class PoolScreen {
         if (!view.tables().isEmpty()) {
             text.append('\n').append(tables(view.tables()));
         }
+        if (!view.migrations().isEmpty()) {
+            text.append('\n').append(MigrationScreen.of(view.migrations()));
+        }
         text.append('\n');
         view.incomplete().forEach(gap -> text.append("Incomplete: ").append(gap).append('\n'));
         text.append(view.problems().isEmpty() ? "No problems found.\n" : "Problems:\n");

@@ -2,6 +2,8 @@ package dev.tepui.cli.view;
 
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.v1alpha1.ContinuousBackupsStatus;
+import dev.tepui.crd.v1alpha1.Migration;
+import dev.tepui.crd.v1alpha1.MigrationStatus;
 import dev.tepui.crd.v1alpha1.PoolRegionStatus;
 import dev.tepui.crd.v1alpha1.PoolZoneStatus;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
@@ -33,6 +35,7 @@ public record PoolView(
         List<PoolRegionStatus> regions,
         List<Member> members,
         List<TableRow> tables,
+        List<MigrationRow> migrations,
         List<Problem> problems,
         List<String> incomplete) {
 
@@ -80,6 +83,13 @@ public record PoolView(
             String latestRestorableDateTime) {}
 
     /**
+     * The live migration into a table.
+     *
+     * @param source the name of the source table; null if the spec no longer has the migration
+     */
+    public record MigrationRow(String table, String source, MigrationStatus status) {}
+
+    /**
      * Something that needs attention.
      *
      * @param runbook a page of the manual
@@ -106,6 +116,11 @@ public record PoolView(
                 Objects.requireNonNullElse(status.getRegions(), List.of()),
                 members,
                 observed.tables().stream().map(PoolView::row).toList(),
+                observed.tables().stream()
+                        .filter(table ->
+                                table.getStatus() != null && table.getStatus().getMigration() != null)
+                        .map(PoolView::migration)
+                        .toList(),
                 PoolProblems.of(observed, members),
                 observed.gaps().stream().distinct().toList());
     }
@@ -194,6 +209,14 @@ public record PoolView(
                 status.getTableSizeBytes(),
                 window == null ? null : window.earliestRestorableDateTime(),
                 window == null ? null : window.latestRestorableDateTime());
+    }
+
+    private static MigrationRow migration(Table table) {
+        Migration wanted = table.getSpec().getMigration();
+        return new MigrationRow(
+                Names.of(table),
+                wanted == null ? null : wanted.source().tableName(),
+                table.getStatus().getMigration());
     }
 
     private static String state(Conditions conditions) {

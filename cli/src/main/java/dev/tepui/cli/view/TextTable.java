@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 
 /** Aligns columns as kubectl does. A null cell is unknown, and is shown as a dash. */
-final class TextTable {
+public final class TextTable {
     private static final int GAP_CHARS = 3;
     private static final List<String> BYTE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    TextTable row(Object... cells) {
+    public TextTable row(Object... cells) {
         rows.add(Arrays.stream(cells)
                 .map(cell -> cell == null ? "-" : cell.toString())
                 .toList());
@@ -20,7 +20,7 @@ final class TextTable {
     }
 
     /** One line per row, each with its line end. */
-    String text() {
+    public String text() {
         int[] widths = new int[rows.getFirst().size()];
         for (List<String> row : rows) {
             Arrays.setAll(
@@ -41,7 +41,7 @@ final class TextTable {
     }
 
     /** A size in binary units; null if it is unknown. */
-    static String bytes(Long bytes) {
+    public static String bytes(Long bytes) {
         if (bytes == null) {
             return null;
         }

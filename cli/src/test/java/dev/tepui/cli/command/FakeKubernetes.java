@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,8 +35,26 @@ final class FakeKubernetes implements AutoCloseable {
         server.start();
     }
 
-    String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort();
+    /** Writes a kubeconfig with the contexts {@code shop} and {@code other}. */
+    Path writeKubeconfig(Path directory) throws IOException {
+        return Files.writeString(directory.resolve("kubeconfig"), """
+                apiVersion: v1
+                kind: Config
+                clusters: [{name: fake, cluster: {server: "%s"}}]
+                users: [{name: fake, user: {token: fake}}]
+                contexts:
+                  - {name: shop, context: {cluster: fake, user: fake, namespace: shop}}
+                  - {name: other, context: {cluster: fake, user: fake, namespace: other}}
+                current-context: shop
+                """.formatted(
+                        "http://127.0.0.1:" + server.getAddress().getPort()));
+    }
+
+    void putSecret(String name, Map<String, String> labels, Map<String, String> texts) {
+        ObjectNode secret = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Secret");
+        secret.putObject("metadata").put("name", name).put("namespace", "shop").putPOJO("labels", labels);
+        texts.forEach((key, text) -> secret.withObject("/data").put(key, text.getBytes(StandardCharsets.UTF_8)));
+        resources.put("/api/v1/namespaces/shop/secrets/" + name, secret);
     }
 
     /** @param path the plural of the kind and the name, as in {@code tables/orders} */

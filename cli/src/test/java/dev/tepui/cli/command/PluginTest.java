@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,24 +28,14 @@ class PluginTest {
     private ObjectNode pool;
     private ObjectNode table;
 
-    private record Result(int code, String out, String err) {}
+    record Result(int code, String out, String err) {}
 
     @BeforeEach
     void startKubernetes(@TempDir Path directory) throws IOException {
         kubernetes = new FakeKubernetes();
         pool = kubernetes.put("storagepools/default", Golden.text("in-pool-without-quorum.yaml"));
         table = kubernetes.put("tables/orders", Golden.text("in-table.yaml"));
-        Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
-                apiVersion: v1
-                kind: Config
-                clusters: [{name: fake, cluster: {server: "%s"}}]
-                users: [{name: fake, user: {token: fake}}]
-                contexts:
-                  - {name: shop, context: {cluster: fake, user: fake, namespace: shop}}
-                  - {name: other, context: {cluster: fake, user: fake, namespace: other}}
-                current-context: shop
-                """.formatted(kubernetes.url()));
-        System.setProperty("kubeconfig", kubeconfig.toString());
+        System.setProperty("kubeconfig", kubernetes.writeKubeconfig(directory).toString());
     }
 
     @AfterEach
@@ -67,6 +56,8 @@ class PluginTest {
             top orders --secret a --service-account b | 2 | only one of
             restore orders --in-place              | 2 | needs --time or --backup
             restore orders --time yesterday        | 2 | Invalid time
+            migrate                                | 2 | Missing required subcommand
+            migrate plan orders                    | 2 | --region
             recover --context absent               | 1 | has no context absent
             status --kubeconfig absent             | 1 | Cannot read the kubeconfig
             --context other status                 | 1 | denied
@@ -168,6 +159,8 @@ class PluginTest {
             status d                   | default :4
             status -o j                | json :4
             status --context absent d  | :4
+            migrate p                  | plan :4
+            migrate plan t --reg       | --region :4
             completion k               | kubectl :4
             report --file b            | :0
             connect -- a               | :0
@@ -187,6 +180,10 @@ class PluginTest {
     /** @param typed the lines of standard input, separated by semicolons */
     private static Result run(String typed, String arguments) {
         System.setIn(new ByteArrayInputStream(typed.replace(';', '\n').getBytes(StandardCharsets.UTF_8)));
+        return run(arguments);
+    }
+
+    static Result run(String arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = Plugin.commandLine()

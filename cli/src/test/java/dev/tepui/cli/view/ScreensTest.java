@@ -64,6 +64,20 @@ class ScreensTest {
     }
 
     @Test
+    void shouldShowMigrations() throws IOException {
+        List<Table> tables = List.of(
+                migrating("carts", "Copying, itemsCopied: 400, itemsTotal: 1000, lagSeconds: 1"),
+                migrating(
+                        "orders",
+                        "CutOver, itemsCopied: 1200, itemsTotal: 1000, reverseLagSeconds: 2, lastVerification:"
+                                + " {completionTime: '2026-12-23T14:00:00Z', differences: 3, repaired: 3}"));
+
+        PoolView view = PoolView.of(new ObservedPool(pool, List.of(), Map.of(), tables, List.of(), NOW));
+
+        Golden.assertMatches("out-status-with-migrations.txt", PoolScreen.of(view));
+    }
+
+    @Test
     void shouldShowAPoolThatHasNoStatusYet() {
         pool.setStatus(null);
         table.setStatus(null);
@@ -99,6 +113,14 @@ class ScreensTest {
 
     private PoolView view(List<Pod> pods, Map<String, MemberMetrics> metrics) {
         return PoolView.of(new ObservedPool(pool, pods, metrics, List.of(table), List.of(), NOW));
+    }
+
+    private static Table migrating(String name, String phaseAndProgress) {
+        return new KubernetesSerialization().unmarshal("""
+                        metadata: {name: %1$s}
+                        spec: {migration: {source: {tableName: prod-%1$s}}}
+                        status: {migration: {phase: %2$s}}
+                        """.formatted(name, phaseAndProgress), Table.class);
     }
 
     private static Pod pod(String zone, String state) {
