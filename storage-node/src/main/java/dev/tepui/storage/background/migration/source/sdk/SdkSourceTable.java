@@ -111,6 +111,9 @@ public final class SdkSourceTable implements SourceTable {
                         .limit(limit == 0 ? null : limit)
                         .exclusiveStartKey(afterKey == null ? null : SdkValues.toSdk(afterKey.attributes()))
                         .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)));
+        if (!page.hasItems()) {
+            throw SourceErrors.malformed("Scan");
+        }
         return new Page(
                 page.items().stream().map(SdkValues::item).toList(),
                 page.lastEvaluatedKey().isEmpty() ? null : SdkValues.item(page.lastEvaluatedKey()),
@@ -134,6 +137,9 @@ public final class SdkSourceTable implements SourceTable {
                     "BatchGetItem",
                     client -> client.batchGetItem(request -> request.requestItems(Map.of(name, read))
                             .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)));
+            if (!response.hasResponses() && response.unprocessedKeys().isEmpty()) {
+                throw SourceErrors.malformed("BatchGetItem");
+            }
             response.responses().values().forEach(found -> found.forEach(item -> items.add(SdkValues.item(item))));
             consumed.addAll(response.consumedCapacity());
             return response.unprocessedKeys().values().stream()

@@ -45,6 +45,11 @@ final class SourceErrors {
         return member;
     }
 
+    /** A response that lacks its items must not pass for an empty table. */
+    static SourceException malformed(String operation) {
+        return unreachable(operation, "The response is malformed. Check the endpoint.");
+    }
+
     private static SourceException unreachable(String operation, String advice) {
         return new SourceException(Kind.UNREACHABLE, operation + " failed at the source. " + advice);
     }

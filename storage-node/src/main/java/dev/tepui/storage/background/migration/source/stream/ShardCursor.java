@@ -18,6 +18,7 @@ import java.util.List;
  */
 final class ShardCursor {
     private static final long POLL_INTERVAL_MILLIS = 200;
+    private static final long CLOSED_INTERVAL_MILLIS = 50;
     private static final int EMPTY_PAGES_AT_TIP = 3;
     private static final long MILLIS_PER_EMPTY_PAGE = Duration.ofMinutes(2).toMillis();
 
@@ -104,7 +105,7 @@ final class ShardCursor {
         skipsTrimmed = false;
         iterator = page.nextIterator();
         isBusy = isFull || page.changes().size() >= QUIET_LIMIT;
-        dueMillis = isFull || isClosed ? nowMillis : requestMillis + POLL_INTERVAL_MILLIS;
+        dueMillis = isFull ? nowMillis : requestMillis + (isClosed ? CLOSED_INTERVAL_MILLIS : POLL_INTERVAL_MILLIS);
         if (page.changes().isEmpty()) {
             countEmptyPage();
         } else {
