@@ -3,13 +3,13 @@ package dev.tepui.storage.background.migration.source;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tepui.storage.background.migration.source.SourceException.Kind;
 import dev.tepui.storage.archive.importexport.Compression;
 import dev.tepui.storage.archive.importexport.InputFormat;
 import dev.tepui.storage.archive.importexport.ItemReader;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.background.migration.source.SourceException.Kind;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.item.ItemSize;
@@ -68,7 +68,8 @@ public final class ExportFiles implements SourceExport {
             default -> throw unusable(name, "its outputFormat is neither DYNAMODB_JSON nor ION");
         };
         files = read(folder + "manifest-files.json", () -> dataFiles(folder));
-        if (files.stream().mapToLong(DataFile::items).sum() != summary.path("itemCount").asLong(-1)) {
+        if (files.stream().mapToLong(DataFile::items).sum()
+                != summary.path("itemCount").asLong(-1)) {
             throw unusable(name, "its itemCount differs from that of manifest-files.json");
         }
     }

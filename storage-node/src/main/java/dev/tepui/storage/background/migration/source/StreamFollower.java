@@ -12,10 +12,10 @@ public interface StreamFollower extends AutoCloseable {
      * The result of a poll.
      *
      * @param changes at most a few MB; apply them in this order, and before those of the next batch
-     * @param caughtUpMillis every open shard has been read to its tip since this time, so this and earlier batches
-     *     have all changes that the source acknowledged before it. By the follower's clock. It does not
-     *     advance while a shard is written without pause, and returns to 0 while the shards change or old changes are
-     *     replayed, so only the latest batch counts
+     * @param caughtUpMillis every open shard has been read to its tip since this time, so this and earlier batches have
+     *     all changes that the source acknowledged before it. By the follower's clock. It does not advance while a
+     *     shard is written without pause, and returns to 0 while the shards change or old changes are replayed, so only
+     *     the latest batch counts
      * @param progressMillis like {@code caughtUpMillis}, but it never decreases, and is also advanced by the times of
      *     records, which come from the source's clock. Use it for the lag only
      * @param problem a failure that has persisted for some seconds and is being retried; null if there is none

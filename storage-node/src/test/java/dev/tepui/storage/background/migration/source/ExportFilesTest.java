@@ -155,6 +155,7 @@ class ExportFilesTest {
         assertThatThrownBy(call)
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(
-                        SourceException.class, failure -> assertThat(failure.kind()).isEqualTo(kind));
+                        SourceException.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(kind));
     }
 }

@@ -147,7 +147,9 @@ public final class SdkSourceTable implements SourceTable {
                     .toList();
         });
         return new Page(
-                items, null, consumed.stream().mapToDouble(SdkSourceTable::units).sum());
+                items,
+                null,
+                consumed.stream().mapToDouble(SdkSourceTable::units).sum());
     }
 
     @Override
@@ -163,15 +165,19 @@ public final class SdkSourceTable implements SourceTable {
                     .deleteRequest(delete -> delete.key(SdkValues.toSdk(key.attributes())))
                     .build());
         }
-        inBatches("BatchWriteItem", writes, WRITES_MAX, batch -> connection
-                .table(
-                        "BatchWriteItem",
-                        client -> client.batchWriteItem(request -> request.requestItems(Map.of(name, batch))))
-                .unprocessedItems()
-                .values()
-                .stream()
-                .flatMap(List::stream)
-                .toList());
+        inBatches(
+                "BatchWriteItem",
+                writes,
+                WRITES_MAX,
+                batch -> connection
+                        .table(
+                                "BatchWriteItem",
+                                client -> client.batchWriteItem(request -> request.requestItems(Map.of(name, batch))))
+                        .unprocessedItems()
+                        .values()
+                        .stream()
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     /** Sends all requests. {@code send} returns those that the source has left unprocessed. */

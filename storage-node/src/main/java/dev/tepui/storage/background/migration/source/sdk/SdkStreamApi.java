@@ -63,7 +63,10 @@ record SdkStreamApi(SourceConnection connection, LongSupplier clockMillis) imple
         for (var record : page.records()) {
             StreamRecord data = record.dynamodb();
             boolean isDeletion = record.eventName() == OperationType.REMOVE;
-            if (data == null || !data.hasKeys() || data.sequenceNumber() == null || !(isDeletion || data.hasNewImage())) {
+            if (data == null
+                    || !data.hasKeys()
+                    || data.sequenceNumber() == null
+                    || !(isDeletion || data.hasNewImage())) {
                 throw SdkValues.invalid("a stream record lacks its keys, sequence number or new image");
             }
             Instant time = data.approximateCreationDateTime();
@@ -73,7 +76,8 @@ record SdkStreamApi(SourceConnection connection, LongSupplier clockMillis) imple
                     time == null ? clockMillis.getAsLong() : time.toEpochMilli(),
                     isDeletion
                             && record.userIdentity() != null
-                            && "dynamodb.amazonaws.com".equals(record.userIdentity().principalId())));
+                            && "dynamodb.amazonaws.com"
+                                    .equals(record.userIdentity().principalId())));
             sequence = data.sequenceNumber();
             bytes += Objects.requireNonNullElse(data.sizeBytes(), 0L);
         }

@@ -26,13 +26,15 @@ final class SdkValues {
         return new Item(map(attributes, 0));
     }
 
-    private static Map<String, AttributeValue> map(Map<String, software.amazon.awssdk.services.dynamodb.model.AttributeValue> attributes, int depth) {
+    private static Map<String, AttributeValue> map(
+            Map<String, software.amazon.awssdk.services.dynamodb.model.AttributeValue> attributes, int depth) {
         Map<String, AttributeValue> values = LinkedHashMap.newLinkedHashMap(attributes.size());
         attributes.forEach((name, value) -> values.put(name, value(value, depth)));
         return values;
     }
 
-    private static AttributeValue value(software.amazon.awssdk.services.dynamodb.model.AttributeValue value, int depth) {
+    private static AttributeValue value(
+            software.amazon.awssdk.services.dynamodb.model.AttributeValue value, int depth) {
         if (depth > ItemSize.NESTING_MAX) {
             throw invalid("its values are nested too deeply");
         }
@@ -90,8 +92,10 @@ final class SdkValues {
                 SourceException.Kind.INVALID_ITEM, "The source returned an invalid item: " + reason + ".");
     }
 
-    static Map<String, software.amazon.awssdk.services.dynamodb.model.AttributeValue> toSdk(Map<String, AttributeValue> attributes) {
-        Map<String, software.amazon.awssdk.services.dynamodb.model.AttributeValue> values = LinkedHashMap.newLinkedHashMap(attributes.size());
+    static Map<String, software.amazon.awssdk.services.dynamodb.model.AttributeValue> toSdk(
+            Map<String, AttributeValue> attributes) {
+        Map<String, software.amazon.awssdk.services.dynamodb.model.AttributeValue> values =
+                LinkedHashMap.newLinkedHashMap(attributes.size());
         attributes.forEach((name, value) -> values.put(name, toSdk(value)));
         return values;
     }

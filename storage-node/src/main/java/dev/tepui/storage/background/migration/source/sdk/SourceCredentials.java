@@ -1,9 +1,9 @@
 package dev.tepui.storage.background.migration.source.sdk;
 
-import dev.tepui.storage.background.migration.source.SourceException;
-import dev.tepui.storage.background.migration.source.SourceSettings;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.s3.S3Credentials;
+import dev.tepui.storage.background.migration.source.SourceException;
+import dev.tepui.storage.background.migration.source.SourceSettings;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import java.util.Map;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;

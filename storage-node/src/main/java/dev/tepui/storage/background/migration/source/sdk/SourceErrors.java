@@ -59,17 +59,16 @@ final class SourceErrors {
                 ? ""
                 : Objects.requireNonNullElse(response.awsErrorDetails().errorCode(), "");
         Kind kind = kind(code, response);
-        String advice =
-                switch (kind) {
-                    case ACCESS_DENIED -> "Check the credentials, and that they allow dynamodb:" + operation + ".";
-                    case NOT_FOUND -> "Check the table's name and region.";
-                    case THROTTLED ->
-                        operation.matches("DescribeStream|GetRecords|GetShardIterator")
-                                ? "DynamoDB throttles a stream that has more than two readers."
-                                : "Raise the table's capacity, or lower copy.maxReadCapacityUnits.";
-                    case REJECTED -> "Check that the endpoint serves this operation.";
-                    default -> "The request is retried.";
-                };
+        String advice = switch (kind) {
+            case ACCESS_DENIED -> "Check the credentials, and that they allow dynamodb:" + operation + ".";
+            case NOT_FOUND -> "Check the table's name and region.";
+            case THROTTLED ->
+                operation.matches("DescribeStream|GetRecords|GetShardIterator")
+                        ? "DynamoDB throttles a stream that has more than two readers."
+                        : "Raise the table's capacity, or lower copy.maxReadCapacityUnits.";
+            case REJECTED -> "Check that the endpoint serves this operation.";
+            default -> "The request is retried.";
+        };
         String error = CODE.matcher(code).matches() ? code : "HTTP status " + response.statusCode();
         return new SourceException(kind, operation + " failed at the source with " + error + ". " + advice);
     }

@@ -31,7 +31,7 @@ final class PollingFollower implements StreamFollower {
     /** Each request holds at most 1 MB of records, until a poll delivers them. */
     private static final int REQUESTS_MAX = 32;
 
-    private static final int BUSY_REQUESTS_MAX = 8;
+    private static final int BUSY_REQUESTS_MAX = 4;
 
     /** A shard does not report how many children it has, so the lineage is trusted only this long after its end. */
     private static final long SETTLE_MILLIS = 2_000;
@@ -304,7 +304,9 @@ final class PollingFollower implements StreamFollower {
     private Batch takeBatch() {
         long now = now();
         long caughtUp = isSettled() && !hasWaitingShards && !cursors.isEmpty() ? now : 0;
-        long progress = isComplete && listedMillis > 0 && !cursors.isEmpty() ? now : 0;
+        // A shard that was created shortly before the last listing may be missing from it.
+        long listed = isSettled() ? now : listedMillis - SETTLE_MILLIS;
+        long progress = isComplete && !cursors.isEmpty() ? listed : 0;
         for (ShardCursor cursor : cursors.values()) {
             caughtUp = Math.min(caughtUp, cursor.tipMillis());
             progress = Math.min(

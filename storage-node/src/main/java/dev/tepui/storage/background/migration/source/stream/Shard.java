@@ -14,7 +14,13 @@ import java.util.regex.Pattern;
  * @param isUnlisted whether it is known only as the parent of another shard
  */
 record Shard(
-        String id, String parentId, String firstSequence, String lastSequence, long recordMillis, long finishedMillis, boolean isUnlisted) {
+        String id,
+        String parentId,
+        String firstSequence,
+        String lastSequence,
+        long recordMillis,
+        long finishedMillis,
+        boolean isUnlisted) {
     private static final Pattern ID = Pattern.compile("shardId-0{7}(\\d{13})-.*");
 
     static Shard unread(StreamApi.ListedShard listed) {
@@ -44,7 +50,8 @@ record Shard(
     }
 
     Shard childOf(Shard parent) {
-        return new Shard(id, parentId, firstSequence, lastSequence, Math.max(recordMillis, parent.recordMillis), 0, false);
+        return new Shard(
+                id, parentId, firstSequence, lastSequence, Math.max(recordMillis, parent.recordMillis), 0, false);
     }
 
     Shard finished(long nowMillis) {

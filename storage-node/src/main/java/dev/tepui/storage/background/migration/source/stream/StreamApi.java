@@ -5,8 +5,9 @@ import dev.tepui.storage.background.migration.source.SourceException;
 import java.util.List;
 
 /**
- * The operations of DynamoDB Streams. Thread-safe. Every method blocks for one request and throws {@link
- * SourceException} on failure: {@code STREAM_GAP} for a trimmed position, and {@code REJECTED} for an expired iterator.
+ * The operations of DynamoDB Streams. Thread-safe. Every method blocks for one request and throws
+ * {@link SourceException} on failure: {@code STREAM_GAP} for a trimmed position, and {@code REJECTED} for an expired
+ * iterator.
  */
 public interface StreamApi {
     /** The iterator types that a follower uses. */

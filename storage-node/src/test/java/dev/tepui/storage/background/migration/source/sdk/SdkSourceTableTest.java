@@ -124,7 +124,8 @@ class SdkSourceTableTest {
 
         assertThat(page).isEqualTo(new SourceTable.Page(List.of(key(1), key(2)), null, 4));
         assertThat(requests)
-                .allMatch(request -> request.body().at("/RequestItems/t/ConsistentRead").asBoolean())
+                .allMatch(request ->
+                        request.body().at("/RequestItems/t/ConsistentRead").asBoolean())
                 .extracting(request -> request.body().at("/RequestItems/t/Keys").size())
                 .containsExactly(100, 1, 3);
     }
@@ -153,7 +154,10 @@ class SdkSourceTableTest {
         SourceException failure = failure(table::describe);
 
         assertThat(failure.kind()).isEqualTo(kind);
-        assertThat(failure).hasMessageContaining(code).hasMessageNotContaining(TOKEN).hasNoCause();
+        assertThat(failure)
+                .hasMessageContaining(code)
+                .hasMessageNotContaining(TOKEN)
+                .hasNoCause();
     }
 
     @ParameterizedTest

@@ -200,7 +200,8 @@ class PollingFollowerTest {
 
     @Test
     void shouldDecodeAStoredCheckpoint() {
-        StreamCheckpoint stored = StreamCheckpoint.decode(new Bytes(HexFormat.of().parseHex("01789c634e2cca63656463624c6400027646c62446c6444646434646230e0606201b0041e20355")));
+        StreamCheckpoint stored = StreamCheckpoint.decode(new Bytes(HexFormat.of()
+                .parseHex("01789c634e2cca63656463624c6400027646c62446c6444646434646230e0606201b0041e20355")));
 
         assertThat(stored.origin()).isEqualTo(new StreamOrigin("arn", 5, true));
         assertThat(stored.coveredMillis()).isEqualTo(6);

@@ -131,18 +131,20 @@ final class SimulatedStream implements StreamApi {
         return rest.size() <= PAGE_SHARDS
                 ? new ShardPage(status, createdMillis, rest, null)
                 : new ShardPage(
-                        status, createdMillis, rest.subList(0, PAGE_SHARDS), rest.get(PAGE_SHARDS - 1).id());
+                        status,
+                        createdMillis,
+                        rest.subList(0, PAGE_SHARDS),
+                        rest.get(PAGE_SHARDS - 1).id());
     }
 
     @Override
     public String iterator(String streamArn, String shardId, IteratorType type, String sequence) {
         admit();
-        int position =
-                switch (type) {
-                    case TRIM_HORIZON -> shard(shardId).trimmed;
-                    case LATEST -> shard(shardId).records.size();
-                    case AFTER_SEQUENCE_NUMBER -> Integer.parseInt(sequence);
-                };
+        int position = switch (type) {
+            case TRIM_HORIZON -> shard(shardId).trimmed;
+            case LATEST -> shard(shardId).records.size();
+            case AFTER_SEQUENCE_NUMBER -> Integer.parseInt(sequence);
+        };
         checkNotTrimmed(shard(shardId), position);
         return shardId + "/" + position + "/" + nowMillis;
     }
