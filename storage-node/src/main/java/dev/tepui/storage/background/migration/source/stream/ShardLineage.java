@@ -5,6 +5,7 @@ import dev.tepui.storage.background.migration.source.stream.StreamApi.ListedShar
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,13 @@ final class ShardLineage {
     /** A shard that was finished this long ago has left DynamoDB's listing for good. */
     private static final long FORGET_MILLIS = Duration.ofHours(25).toMillis();
 
+    /** A source may keep shards for longer, and omit one from a few listings. */
+    private static final long UNLISTED_MILLIS = Duration.ofMinutes(1).toMillis();
+
     private final Map<String, Shard> shards = new TreeMap<>();
+
+    /** Since when each finished shard has been missing from every listing. */
+    private final Map<String, Long> unlistedSince = new HashMap<>();
 
     /** The parents that were missing at the start, although their children were younger than the retention period. */
     private final Set<String> presumedTrimmed;
@@ -74,11 +81,20 @@ final class ShardLineage {
         forget(listing, nowMillis);
     }
 
-    /** Reading the unknown ancestor of a finished shard would deliver old changes after newer ones. */
+    /**
+     * Completes the ancestry of a finished shard. Reading an unknown ancestor would deliver old changes after newer
+     * ones.
+     */
     private void finishAncestors(ListedShard finished, Map<String, ListedShard> listing, long nowMillis) {
         ListedShard child = finished;
-        while (child != null && child.parentId() != null && !shards.containsKey(child.parentId())) {
-            shards.put(child.parentId(), Shard.unlisted(child.parentId(), nowMillis));
+        while (child != null) {
+            if (shards.get(child.id()).isUnlisted()) {
+                update(Shard.unread(child).finished(nowMillis));
+            }
+            if (child.parentId() == null || shards.containsKey(child.parentId())) {
+                return;
+            }
+            update(Shard.unlisted(child.parentId(), nowMillis));
             child = listing.get(child.parentId());
         }
     }
@@ -88,10 +104,16 @@ final class ShardLineage {
         listing.values().forEach(listed -> needed.add(listed.parentId()));
         shards.values().stream().filter(shard -> !shard.isFinished()).forEach(shard -> needed.add(shard.parentId()));
         needed.addAll(childless());
-        shards.values()
-                .removeIf(shard -> shard.isFinished()
-                        && nowMillis - shard.finishedMillis() > FORGET_MILLIS
-                        && !needed.contains(shard.id()));
+        unlistedSince.keySet().removeAll(needed);
+        for (Shard shard : shards()) {
+            if (shard.isFinished()
+                    && !needed.contains(shard.id())
+                    && nowMillis - unlistedSince.computeIfAbsent(shard.id(), id -> nowMillis) >= UNLISTED_MILLIS
+                    && nowMillis - shard.finishedMillis() > FORGET_MILLIS) {
+                shards.remove(shard.id());
+                unlistedSince.remove(shard.id());
+            }
+        }
         presumedTrimmed.retainAll(shards.keySet());
     }
 

@@ -1,7 +1,6 @@
 package dev.tepui.storage.background.migration.source.stream;
 
 import dev.tepui.storage.background.migration.source.SourceChange;
-import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.StreamFollower;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.ArrayList;
@@ -73,8 +72,9 @@ final class SimulatedMigration {
         do {
             step();
             if (source.nowMillis > deadline) {
-                SourceException problem = batch.problem();
-                throw new AssertionError("the follower is stuck", problem);
+                ShardLineage lineage = StreamCheckpoint.decode(follower.checkpoint()).lineage();
+                throw new AssertionError("the follower is stuck at %d: %s, childless %s, readable %s"
+                        .formatted(source.nowMillis, batch, lineage.childless(), lineage.readable()));
             }
         } while (!goal.getAsBoolean());
     }

@@ -168,11 +168,11 @@ final class SimulatedStream implements StreamApi {
         recordCalls++;
         admit();
         String[] parts = iterator.split("/");
-        if (nowMillis - Long.parseLong(parts[2]) > ITERATOR_MILLIS || hasFault()) {
-            throw new SourceException(Kind.REJECTED, "expired");
-        }
         SimulatedShard shard = shard(parts[0]);
         int from = Integer.parseInt(parts[1]);
+        if (nowMillis - Long.parseLong(parts[2]) > ITERATOR_MILLIS || (from < shard.records.size() && hasFault())) {
+            throw new SourceException(Kind.REJECTED, "expired");
+        }
         checkNotTrimmed(shard, from);
         int to = Math.min(shard.records.size(), from + 1 + random.nextInt(limit));
         if (shard.emptyPages > 0) {
