@@ -37,6 +37,36 @@ class SplitDeliveryBarrierTest {
                 .join();
     }
 
+    private void put(String value) {
+        ItemKey key = new ItemKey(TABLE, 60_000, new Bytes(new byte[] {1}));
+        Item item = new Item(Map.of("id", new AttributeValue.S(value)));
+        groups.apply(
+                groups.groupOf(key.hash()),
+                new Command.PutItem(
+                        new ItemWrite(key, null, ItemWrite.Returns.NOTHING, null), new Bytes(ItemCodec.encode(item))));
+    }
+
+    /** The new group has trimmed its first changes, but its parent still has older ones. */
+    @Test
+    void shouldWaitForTheRetainedChangesOfTheParent() {
+        Capture.Spec stream = new Capture.Spec("stream", Images.NONE, Capture.Use.READ);
+        groups.apply(0, new Command.CaptureTable(TABLE, 1, List.of(stream)));
+        put("a");
+        Position written = Position.endOf(groups.appliedIndex(0));
+        groups.split(0, 20_000);
+        put("b");
+        groups.apply(1, new Command.TrimChanges(TABLE, Position.endOf(groups.appliedIndex(1))));
+        Command capture = new Command.CaptureTable(
+                TABLE, 2, List.of(stream, new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_RETAINED)));
+        groups.apply(0, capture);
+        groups.apply(1, capture);
+
+        assertThat(isTurnOf(1)).isFalse();
+
+        groups.apply(0, new Command.PassChanges(TABLE, CAPTURE, written));
+        assertThat(isTurnOf(1)).isTrue();
+    }
+
     /**
      * An item's group splits twice before its change is delivered. The intermediate group has no changes of its own.
      */
@@ -46,12 +76,7 @@ class SplitDeliveryBarrierTest {
                 0,
                 new Command.CaptureTable(
                         TABLE, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER))));
-        ItemKey key = new ItemKey(TABLE, 60_000, new Bytes(new byte[] {1}));
-        Item item = new Item(Map.of("id", new AttributeValue.S("a")));
-        groups.apply(
-                0,
-                new Command.PutItem(
-                        new ItemWrite(key, null, ItemWrite.Returns.NOTHING, null), new Bytes(ItemCodec.encode(item))));
+        put("a");
         Position written = Position.endOf(groups.appliedIndex(0));
         groups.split(0, 20_000);
         groups.split(1, 40_000);

@@ -37,17 +37,17 @@ import org.junit.jupiter.api.Test;
 class ChangeEventsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/sink");
 
-    private static final Table ORDERS = table(new AttributeDefinition("pk", KeyType.S), "sk", KeyType.N);
+    static final Table ORDERS = table(new AttributeDefinition("pk", KeyType.S), "sk", KeyType.N);
 
-    private static final Change INSERT =
+    static final Change INSERT =
             change(7, Change.Kind.INSERT, Change.Cause.CLIENT, null, item("Zoë \u0007\u0085", "state", "new"));
-    private static final Change MODIFY = change(
+    static final Change MODIFY = change(
             8,
             Change.Kind.MODIFY,
             Change.Cause.CLIENT,
             item("Zoë \u0007\u0085", "state", "new"),
             item("Zoë \u0007\u0085", "state", "paid"));
-    private static final Change EXPIRY =
+    static final Change EXPIRY =
             change(9, Change.Kind.REMOVE, Change.Cause.EXPIRY, item("Zoë \u0007\u0085", "state", "paid"), null);
 
     private final ChangeEvents events = new ChangeEvents(ORDERS, ViewType.NEW_AND_OLD_IMAGES, "eu-test-1");
@@ -60,6 +60,14 @@ class ChangeEventsTest {
 
         assertThat(post.contentType()).isEqualTo("application/cloudevents-batch+json");
         compare("batch.json", post.body());
+    }
+
+    @Test
+    void shouldMarkOnlyTheItemsOfASnapshot() {
+        Change existing = change(7, Change.Kind.INSERT, Change.Cause.BACKFILL, null, item("p", "state", "new"));
+
+        assertThat(events.of(3, existing).getExtension("tepuisnapshot")).isEqualTo(true);
+        assertThat(events.of(3, INSERT).getExtensionNames()).doesNotContain("tepuisnapshot");
     }
 
     /** Including an item that expired in that region. */

@@ -106,7 +106,7 @@ class HttpPosterTest {
     void shouldSendAgainAfterManyHaveHung() {
         behaviour = request -> {};
         List<CompletableFuture<Poster.Response>> hanging = new ArrayList<>();
-        for (int i = 0; i < 60; i++) {
+        for (int i = 0; i < 300; i++) {
             hanging.add(post(300));
         }
         hanging.forEach(one -> assertThatThrownBy(one::join).hasRootCauseInstanceOf(TimeoutException.class));

@@ -3,11 +3,16 @@ package dev.tepui.storage.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.background.delivery.BackfillProgress;
 import dev.tepui.storage.background.delivery.Backlog;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.encoding.BinaryReader;
+import dev.tepui.storage.model.encoding.BinaryWriter;
+import dev.tepui.storage.model.encoding.TableCodec;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
@@ -16,6 +21,7 @@ import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +110,80 @@ class SinksJsonTest {
         String quoted = sink.replace('\'', '"');
 
         assertThatThrownBy(() -> read("[" + quoted + "]"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(text);
+    }
+
+    /** A sink's settings survive the admin API and the catalogue's binary format, and defaults are not reported. */
+    @Test
+    void shouldReportFunctionAndKafkaSinksAsDeclared() throws IOException {
+        JsonArray states = new JsonArray(golden("sinks-of-every-kind.json"));
+        JsonArray definitions = new JsonArray();
+        states.forEach(state -> definitions.add(((JsonObject) state).getJsonObject("definition")));
+        BinaryWriter stored = new BinaryWriter(64);
+        TableCodec.putSinks(stored, SinksJson.read(definitions));
+        List<SinkState> read = TableCodec.getSinks(new BinaryReader(stored.toByteArray())).stream()
+                .map(sink -> new SinkState(
+                        new TableSink(sink, 1, TableSink.Status.ACTIVE),
+                        0,
+                        null,
+                        sink.start() == StreamSink.Start.SNAPSHOT ? new BackfillProgress(37.5, 100, true, true) : null))
+                .toList();
+
+        JsonText out = new JsonText().beginObject();
+        SinksJson.write(out, read);
+
+        assertThat(new JsonObject(Buffer.buffer(out.endObject().toBytes())).getJsonArray("streamSinks"))
+                .isEqualTo(states);
+    }
+
+    /** Such a sink is allowed during a rolling upgrade, and keeps its bytes. */
+    @Test
+    void shouldTreatExplicitDefaultsAsAbsent() {
+        JsonArray sinks = new JsonArray("""
+                [{"name": "shop", "url": "http://a", "format": "CloudEvents", "filterCriteria": {"filters": []},
+                  "functionResponseTypes": [], "maximumBatchingWindowInSeconds": 0, "parallelizationFactor": 1,
+                  "bisectBatchOnFunctionError": false, "startingPosition": "LATEST", "initialSnapshot": false}]
+                """);
+
+        assertThat(SinksJson.read(sinks).getFirst().usesIntegrations()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'url':'http://a','function':{}                                  | exactly one of url, function and kafka
+            'function':{}                                                   | function requires a credentialsSecretName
+            'function':7                                                    | function must be an object
+            'function':{'name':'a b'}                                       | function.name must have
+            'function':{},'format':'Lambda'                                 | format requires a url
+            'url':'http://a','format':'XML'                                 | one of [CloudEvents, Lambda]
+            'kafka':{'topic':'t'}                                           | kafka.bootstrapServers must list
+            'kafka':{'bootstrapServers':['a'],'topic':'t'}                  | each as host:port
+            'kafka':{'bootstrapServers':['a:65536'],'topic':'t'}            | each as host:port
+            'kafka':{'bootstrapServers':['a:1']}                            | kafka.topic is required
+            'kafka':{'bootstrapServers':['a:1'],'topic':'..'}               | kafka.topic must have
+            'kafka':{'bootstrapServers':['a:1'],'topic':'t','deadLetterTopic':'t'} | must differ
+            'kafka':{'bootstrapServers':['a:1'],'topic':'t','compression':'zstd'} | one of [none, gzip, lz4]
+            'kafka':{'bootstrapServers':['a:1'],'topic':'t'},'maximumRetryAttempts':1 | or a kafka.deadLetterTopic
+            'kafka':{'bootstrapServers':['a:1'],'topic':'t','deadLetterTopic':'d'},'deadLetterUrl':'http://a' | not both
+            'url':'http://a','credentialsSecretName':'A/b'                  | the name of a Kubernetes Secret
+            'url':'http://a','deadLetterCredentialsSecretName':'a'          | requires a deadLetterUrl
+            'url':'http://a','bisectBatchOnFunctionError':true              | require a function
+            'url':'http://a','functionResponseTypes':['All']                | only ReportBatchItemFailures
+            'url':'http://a','format':'Lambda','timeoutSeconds':901         | from 1 to 900
+            'url':'http://a','maximumBatchingWindowInSeconds':301           | from 0 to 300
+            'url':'http://a','parallelizationFactor':0                      | from 1 to 10
+            'url':'http://a','startingPosition':'SNAPSHOT'                  | must be LATEST or TRIM_HORIZON
+            'url':'http://a','startingPosition':'TRIM_HORIZON','initialSnapshot':true | not both
+            'url':'http://a','eventNames':['REMOVE'],'initialSnapshot':true | requires INSERT in eventNames
+            'url':'http://a','filterCriteria':{'filters':[{},{},{},{},{},{}]} | a list of at most 5
+            'url':'http://a','filterCriteria':{'filters':[{'pattern':{}}]}  | must have a pattern
+            'url':'http://a','filterCriteria':{'filters':[{'pattern':'{'}]} | filters[0].pattern is invalid
+            """)
+    void shouldRejectInvalidSettings(String members, String text) {
+        JsonArray sinks = new JsonArray(("[{'name':'shop'," + members + "}]").replace('\'', '"'));
+
+        assertThatThrownBy(() -> SinksJson.read(sinks))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(text);
     }
