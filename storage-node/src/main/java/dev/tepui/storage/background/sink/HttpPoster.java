@@ -32,7 +32,7 @@ public final class HttpPoster implements Poster, AutoCloseable {
     /** Enough for the groups that a node usually leads; each has up to ten requests in flight per sink. */
     private static final int CONNECTIONS_MAX = 256;
 
-    private static final int WAITING_MAX = 256;
+    private static final int WAITING_MAX = 1_024;
 
     /** Up to this size, an unwanted body is read so that the connection can be reused. */
     private static final int BODY_MAX_BYTES = 64 * 1024;

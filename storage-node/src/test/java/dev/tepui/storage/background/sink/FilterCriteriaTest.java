@@ -43,7 +43,8 @@ class FilterCriteriaTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "[]", "{", "{}", "{\"a\":1}", "{\"a\":[]}", "{\"a\":[{\"b\":1}]}", "{\"a\":[1]} {\"b\":[1]}"})
+            strings = {"", "[]", "{", "{}", "{\"a\":1}", "{\"a\":[]}", "{\"a\":[{\"b\":1}]}", "{\"a\":[1]} {\"b\":[1]}"
+            })
     void shouldNameAnInvalidPattern(String pattern) {
         assertThatThrownBy(() -> FilterCriteria.validate(List.of("{\"a\":[1]}", pattern)))
                 .isInstanceOf(IllegalArgumentException.class)

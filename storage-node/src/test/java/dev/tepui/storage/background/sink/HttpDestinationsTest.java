@@ -142,7 +142,9 @@ class HttpDestinationsTest {
         assertThat(send(sink)).isInstanceOf(SendOutcome.Unavailable.class);
 
         assertThat(received).hasSize(2);
-        assertThat(received.stream().map(one -> one.headers().get("Client-Port")).distinct())
+        assertThat(received.stream()
+                        .map(one -> one.headers().get("Client-Port"))
+                        .distinct())
                 .as("connections")
                 .hasSize(1);
     }
@@ -162,7 +164,9 @@ class HttpDestinationsTest {
         String second = SequenceNumber.of(CHANGES.getLast().position());
         behaviour = response -> response.setStatusCode(status).end(body.replace("SECOND", second));
 
-        assertThat(send(open(url, Format.LAMBDA)).toString()).startsWith(outcome).doesNotContain("hunter");
+        assertThat(send(open(url, Format.LAMBDA)).toString())
+                .startsWith(outcome)
+                .doesNotContain("hunter");
         assertThat(new JsonObject(received.getFirst().body()).getJsonArray("Records"))
                 .hasSize(2);
     }
@@ -214,7 +218,9 @@ class HttpDestinationsTest {
         return vertx.createHttpServer(options)
                 .requestHandler(request -> request.body().onSuccess(body -> {
                     MultiMap headers = MultiMap.caseInsensitiveMultiMap().addAll(request.headers());
-                    headers.add("Client-Port", String.valueOf(request.remoteAddress().port()));
+                    headers.add(
+                            "Client-Port",
+                            String.valueOf(request.remoteAddress().port()));
                     received.add(new Received(headers, body));
                     behaviour.accept(request.response());
                 }))

@@ -100,7 +100,8 @@ final class FlakyFunctions implements Destination.Factory {
         });
     }
 
-    private void invoke(StreamSink sink, Leadership from, List<Change> changes, CompletableFuture<SendOutcome> outcome) {
+    private void invoke(
+            StreamSink sink, Leadership from, List<Change> changes, CompletableFuture<SendOutcome> outcome) {
         int fault = random.nextDouble() < failing ? random.nextInt(4) : -1;
         if (!isConnected || !from.isHeld() || fault == 0) {
             outcome.complete(new SendOutcome.Waiting("no instance"));

@@ -130,7 +130,9 @@ class FunctionBatchesTest {
             world.time.pass(2);
         }
 
-        assertThat(world.capture(world.happened.getFirst().group(), SINK).progress().hasAllItems())
+        assertThat(world.capture(world.happened.getFirst().group(), SINK)
+                        .progress()
+                        .hasAllItems())
                 .isTrue();
     }
 
@@ -199,17 +201,21 @@ class FunctionBatchesTest {
 
     private void put(String partition, char name) {
         world.write(
-                partition, String.valueOf(name), name == 'X' ? Map.of("poison", new AttributeValue.Bool(true)) : Map.of());
+                partition,
+                String.valueOf(name),
+                name == 'X' ? Map.of("poison", new AttributeValue.Bool(true)) : Map.of());
     }
 
     private List<String> batches() {
         return world.functions.invocations(SINK).stream()
-                .map(one -> one.changes().stream().map(FunctionBatchesTest::name).collect(Collectors.joining()))
+                .map(one ->
+                        one.changes().stream().map(FunctionBatchesTest::name).collect(Collectors.joining()))
                 .toList();
     }
 
     private static String name(Change change) {
-        AttributeValue key = ItemCodec.decode(change.newItem().array()).attributes().get("sk");
+        AttributeValue key =
+                ItemCodec.decode(change.newItem().array()).attributes().get("sk");
         return key instanceof AttributeValue.S(String name) ? name : "?";
     }
 

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(120)
 class FunctionDeliveryTest {
     private static final int RUNS = Integer.getInteger("simulation.runs", 2);
-    private static final RetryPolicy REPORTING = new RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED, true, false);
+    private static final RetryPolicy REPORTING =
+            new RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED, true, false);
 
     private RandomGenerator random;
     private SinkWorld world;
@@ -62,7 +63,9 @@ class FunctionDeliveryTest {
         world.declare(
                 new FunctionSink("lanes").batching(3, 0, 10).retrying(REPORTING).build(),
                 new FunctionSink("window").batching(20, 1, 2).build(),
-                new FunctionSink("inserts").filtering("{\"eventName\":[\"INSERT\"]}").build());
+                new FunctionSink("inserts")
+                        .filtering("{\"eventName\":[\"INSERT\"]}")
+                        .build());
         world.partitions = 40;
         world.settle();
 
@@ -110,7 +113,8 @@ class FunctionDeliveryTest {
                     .collect(Collectors.toSet());
             assertThat(processed).isNotEmpty();
             assertThat(world.happened)
-                    .allMatch(one -> processed.contains(one) || letters.contains(records.id(one.group(), one.change())));
+                    .allMatch(
+                            one -> processed.contains(one) || letters.contains(records.id(one.group(), one.change())));
         }
     }
 
@@ -120,8 +124,10 @@ class FunctionDeliveryTest {
     void shouldSendEachExistingItemOnceAndThenFollowTheTable(long seed) {
         begin(seed, 1_000);
         StreamSink latest = new FunctionSink("latest").build();
-        StreamSink first =
-                new FunctionSink("first").batching(25, 0, 1).starting(Start.SNAPSHOT).build();
+        StreamSink first = new FunctionSink("first")
+                .batching(25, 0, 1)
+                .starting(Start.SNAPSHOT)
+                .build();
         StreamSink second = new FunctionSink("second")
                 .batching(10, 2, 4)
                 .retrying(REPORTING)
@@ -160,7 +166,10 @@ class FunctionDeliveryTest {
         world.settle();
         storm(500, () -> {});
 
-        world.declare(new FunctionSink("replay").batching(5, 0, 2).starting(Start.TRIM_HORIZON).build());
+        world.declare(new FunctionSink("replay")
+                .batching(5, 0, 2)
+                .starting(Start.TRIM_HORIZON)
+                .build());
         world.settle();
         long horizon = world.time.nowMillis() - retentionMillis;
         storm(100, () -> {});
