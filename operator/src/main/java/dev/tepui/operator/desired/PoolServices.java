@@ -92,7 +92,7 @@ final class PoolServices {
                 .withNewSpec()
                 .withType(CLUSTER_IP)
                 .withSelector(Labels.selectorOfPool(names))
-                .withPorts(new ServicePortBuilder(port("lambda", Ports.LAMBDA))
+                .withPorts(new ServicePortBuilder(port("lambda", Ports.LAMBDA_SERVICE))
                         .withTargetPort(new IntOrString(Ports.LAMBDA))
                         .build())
                 .endSpec()

@@ -5,6 +5,7 @@ import dev.tepui.operator.certificate.TlsSecretData;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Ports;
 import dev.tepui.operator.naming.SecretReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -14,8 +15,6 @@ import java.util.Optional;
 
 /** Builds and reads the Secret with which a function authenticates to the pool's Lambda Runtime API. */
 public final class RuntimeSecret {
-    private static final String VARIABLE = "AWS_LAMBDA_RUNTIME_API";
-
     private RuntimeSecret() {}
 
     /** @param existing the Secret to update, whose other keys, labels and annotations are kept; null for a new one */
@@ -35,9 +34,20 @@ public final class RuntimeSecret {
                         .withController(true)
                         .build())
                 .endMetadata()
-                .addToData(TlsSecretData.encode(
-                        Map.of(PoolNames.TOKEN_KEY, token, VARIABLE, token + "@" + pool.lambdaAddress())))
+                .addToData(TlsSecretData.encode(variables(pool, reference.functionName(), token)))
                 .build();
+    }
+
+    /** The Node.js runtime client requires all of these variables, and an address that ends with a port. */
+    private static Map<String, String> variables(PoolNames pool, String function, String token) {
+        return Map.ofEntries(
+                Map.entry(PoolNames.TOKEN_KEY, token),
+                Map.entry("AWS_LAMBDA_RUNTIME_API", pool.lambdaHost() + "/" + token + ":" + Ports.LAMBDA_SERVICE),
+                Map.entry("AWS_LAMBDA_FUNCTION_NAME", function),
+                Map.entry("AWS_LAMBDA_FUNCTION_VERSION", "$LATEST"),
+                Map.entry("AWS_LAMBDA_FUNCTION_MEMORY_SIZE", "128"),
+                Map.entry("AWS_LAMBDA_LOG_GROUP_NAME", "/aws/lambda/" + function),
+                Map.entry("AWS_LAMBDA_LOG_STREAM_NAME", "stdout"));
     }
 
     /** The Secret's token; empty if it is missing, too short, or cannot be a part of a URL. */

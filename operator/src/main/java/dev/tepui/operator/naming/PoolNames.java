@@ -138,9 +138,9 @@ public record PoolNames(String namespace, String name) {
         return name + "-lambda";
     }
 
-    /** Host and port of the Lambda Runtime API inside the cluster. */
-    public String lambdaAddress() {
-        return lambdaService() + "." + namespace + ".svc:" + Ports.LAMBDA;
+    /** Host name of the Lambda Runtime API inside the cluster. */
+    public String lambdaHost() {
+        return lambdaService() + "." + namespace + ".svc";
     }
 
     /** Domain of the members' host names. */

@@ -18,6 +18,8 @@ public final class Ports {
 
     /** The Lambda Runtime API. The pod template does not declare it, because a changed template restarts members. */
     public static final int LAMBDA = 8040;
+    /** The Lambda Runtime API in its Service. Runtime clients use the default port if the address has a path. */
+    public static final int LAMBDA_SERVICE = 80;
 
     /** DAX. This is the default port of {@code dax://} URLs. */
     public static final int DAX = 8111;

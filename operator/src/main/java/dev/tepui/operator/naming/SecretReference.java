@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * @param secret the name of the Secret, in the Table's namespace
  * @param functionSink the Table and sink for which the operator generates the Secret, as {@code table/sink}; null if
  *     the user provides the Secret
+ * @param functionName the name of that sink's function; null if the user provides the Secret
  */
-public record SecretReference(String secret, String functionSink) {
+public record SecretReference(String secret, String functionSink, String functionName) {
     /** Lists the distinct references in a Table's spec. */
     public static List<SecretReference> of(Table table) {
         List<StreamSink> sinks = Objects.requireNonNullElse(table.getSpec().getStreamSinks(), List.of());
@@ -30,12 +31,14 @@ public record SecretReference(String secret, String functionSink) {
                                 .map(MigrationSource::credentialsSecretName)
                                 .stream())
                 .filter(Objects::nonNull)
-                .map(secret -> new SecretReference(secret, null));
+                .map(secret -> new SecretReference(secret, null, null));
         String resource = table.getMetadata().getName();
         Stream<SecretReference> generated = sinks.stream()
                 .filter(sink -> sink.function() != null)
                 .map(sink -> new SecretReference(
-                        SinkDefinitions.runtimeSecretName(resource, sink.name()), resource + "/" + sink.name()));
+                        SinkDefinitions.runtimeSecretName(resource, sink.name()),
+                        resource + "/" + sink.name(),
+                        Objects.requireNonNullElse(sink.function().name(), sink.name())));
         return Stream.concat(provided, generated).distinct().toList();
     }
 

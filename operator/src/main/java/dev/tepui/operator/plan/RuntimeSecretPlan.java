@@ -43,8 +43,9 @@ public record RuntimeSecretPlan(List<Secret> write, List<Secret> delete) {
             if (table.getSpec().getStreamSinks() != null) {
                 generated.stream()
                         .filter(secret -> secret.hasOwnerReferenceFor(table))
-                        .filter(secret -> !references.contains(
-                                new SecretReference(secret.getMetadata().getName(), Annotations.functionSink(secret))))
+                        .filter(secret -> references.stream()
+                                .map(SecretReference::functionSink)
+                                .noneMatch(Annotations.functionSink(secret)::equals))
                         .forEach(delete::add);
             }
         }

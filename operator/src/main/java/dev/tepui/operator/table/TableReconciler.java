@@ -19,11 +19,14 @@ import dev.tepui.operator.naming.TableNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ClaimedTables;
+import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
+import dev.tepui.operator.plan.CredentialsPlan;
 import dev.tepui.operator.plan.RestorePlan;
+import dev.tepui.operator.plan.SecretProblem;
 import dev.tepui.operator.plan.TableDeletion;
 import dev.tepui.operator.plan.TableHold;
 import dev.tepui.operator.plan.TablePlan;
@@ -52,8 +55,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -134,7 +139,10 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
                         .getGeneration()
                         .equals(before.getMetadata().getGeneration()))
                 .build();
-        return List.of(new InformerEventSource<>(pools, context), new InformerEventSource<>(globalTables, context));
+        return List.of(
+                new InformerEventSource<>(pools, context),
+                new InformerEventSource<>(globalTables, context),
+                CredentialsObserver.secretsOfTables(context));
     }
 
     @Override
@@ -146,7 +154,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             statusApplier.write(table, TableStatusOf.paused(table, clock.instant()), context);
             return UpdateControl.noUpdate();
         }
-        ObservedTable observed = observer.observe(table, context);
+        ObservedTable observed = observer.observe(table, context).withSecretProblems(secretProblems(table, context));
         if (observed.isPoolBrieflyUnreachable()) {
             return UpdateControl.<Table>noUpdate().rescheduleAfter(WHILE_WAITING);
         }
@@ -163,6 +171,12 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         boolean outdated = statusApplier.write(table, status, context);
         TableStatusOf.adopted(plan, declared).ifPresent(notice -> statusApplier.report(table, notice, context));
         return UpdateControl.<Table>noUpdate().rescheduleAfter(outdated ? AT_ONCE : next(status));
+    }
+
+    private static Map<String, String> secretProblems(Table table, Context<Table> context) {
+        return CredentialsPlan.problemsOf(table, CredentialsObserver.observe(table, context)).stream()
+                .collect(Collectors.toMap(
+                        SecretProblem::secret, SecretProblem::message, (one, other) -> one, TreeMap::new));
     }
 
     private ObservedTable withHold(ObservedTable observed, TableSpec spec) {

@@ -109,7 +109,9 @@ class CredentialsPlanTest {
         assertThat(generated.getMetadata().getName()).isEqualTo("orders-mail-runtime");
         assertThat(generated.hasOwnerReferenceFor(orders)).isTrue();
         assertThat(TlsSecretData.in(generated))
-                .isEqualTo(Map.of("token", FIRST, "AWS_LAMBDA_RUNTIME_API", FIRST + "@default-lambda.shop.svc:8040"));
+                .containsEntry("token", FIRST)
+                .containsEntry("AWS_LAMBDA_RUNTIME_API", "default-lambda.shop.svc/" + FIRST + ":80")
+                .containsEntry("AWS_LAMBDA_FUNCTION_NAME", "mail");
         assertThat(runtime(orders, generated)).isEqualTo(new RuntimeSecretPlan(List.of(), List.of()));
         assertThat(CredentialsPlan.of(observed(List.of(orders), generated)).file())
                 .hasValueSatisfying(file -> assertThat(file).contains("orders-mail-runtime", FIRST));
