@@ -1,7 +1,4 @@
-// A function that counts votes. A stream sink delivers them as CloudEvents at least once, so duplicates can occur.
-import { createServer } from 'node:http';
-import { json } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
+// A Lambda handler that counts votes. Stream records arrive at least once, so duplicates can occur.
 import { DynamoDBClient, TransactionCanceledException } from '@aws-sdk/client-dynamodb';
 import { DynamoDBDocument } from '@aws-sdk/lib-dynamodb';
 
@@ -11,13 +8,19 @@ const REMEMBERED_SECONDS = 7 * 24 * 60 * 60;
 // Endpoint, region and credentials come from the environment.
 const dynamodb = DynamoDBDocument.from(new DynamoDBClient({}));
 
+export const handler = async (event) => {
+  if (event.Records.length > 0) {
+    await count(event.Records);
+  }
+};
+
 /** Counts each event exactly once: one transaction updates the counters and records the event IDs. */
-export async function count(events) {
+async function count(events) {
   const expires = Math.floor(Date.now() / 1000) + REMEMBERED_SECONDS;
-  const remember = events.map(({ id }) => ({
+  const remember = events.map(({ eventID }) => ({
     Put: {
       TableName: 'counted-events',
-      Item: { eventId: id, expires },
+      Item: { eventId: eventID, expires },
       ConditionExpression: 'attribute_not_exists(eventId)',
     },
   }));
@@ -41,8 +44,8 @@ export async function count(events) {
 /** Returns one update per option, because a transaction cannot write the same item twice. */
 function additions(events) {
   const votes = new Map();
-  for (const { data } of events) {
-    const { poll, answer } = data.dynamodb.NewImage;
+  for (const record of events) {
+    const { poll, answer } = record.dynamodb.NewImage;
     const key = JSON.stringify({ poll: poll.S, answer: answer.S });
     votes.set(key, (votes.get(key) ?? 0) + 1);
   }
@@ -54,23 +57,4 @@ function additions(events) {
       ExpressionAttributeValues: { ':more': more },
     },
   }));
-}
-
-/** Serves a handler over HTTP. The sink continues after a 2xx response, and retries after a 503. */
-export function serve(take, port) {
-  return createServer(async (request, response) => {
-    try {
-      // If the sink's batchSize is 1, the body is a single event instead of an array.
-      await take([await json(request)].flat());
-      response.writeHead(204);
-    } catch (error) {
-      console.error(error.message);
-      response.writeHead(503);
-    }
-    response.end();
-  }).listen(port);
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  serve(count, process.env.PORT ?? 8080);
 }

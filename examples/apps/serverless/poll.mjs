@@ -1,9 +1,10 @@
-// A poll that exercises the function. It drops some of the function's responses, as a network might.
+// A poll that exercises the function. It fails some invocations after their votes were counted.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { DynamoDBClient } from '@aws-sdk/client-dynamodb';
 import { DynamoDBDocument } from '@aws-sdk/lib-dynamodb';
-import { count, serve } from './function.mjs';
+import { handler } from './function.mjs';
+import { serve } from './runtime.mjs';
 
 const VOTERS = 120;
 const PATIENCE_MS = 60_000;
@@ -15,16 +16,16 @@ const dynamodb = DynamoDBDocument.from(new DynamoDBClient({}));
 let calls = 0;
 let sent = 0;
 
-const server = serve(async (events) => {
-  const voters = events.map(({ data }) => data.dynamodb.Keys).filter((keys) => keys.poll.S === poll);
+serve(async (event, context) => {
+  const voters = event.Records.map((record) => record.dynamodb.Keys).filter((keys) => keys.poll.S === poll);
   calls += 1;
   sent += voters.length;
-  await count(events);
+  await handler(event, context);
   if (calls % 3 === 2) {
-    throw new Error(`simulating a lost response for ${events.length} events`);
+    throw new Error(`simulating a lost response for ${event.Records.length} events`);
   }
   voters.forEach(({ voter }) => waiting.delete(voter.S));
-}, process.env.PORT);
+});
 
 await Promise.all([...waiting].map((voter) => dynamodb.put({
   TableName: 'votes',
@@ -40,8 +41,6 @@ while (waiting.size > 0) {
   }
   await pause(50);
 }
-server.close();
-server.closeAllConnections();
 
 const { Items: results } = await dynamodb.query({
   TableName: 'poll-results',
@@ -56,4 +55,4 @@ for (const { answer, votes } of results.sort((one, other) => other.votes - one.v
 }
 const counted = results.reduce((sum, { votes }) => sum + votes, 0);
 console.log(`\n${counted} votes are counted.`);
-process.exitCode = counted === VOTERS ? 0 : 1;
+process.exit(counted === VOTERS ? 0 : 1);

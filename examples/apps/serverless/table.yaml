@@ -14,7 +14,7 @@ spec:
     - {attributeName: voter, keyType: RANGE}
   streamSinks:
     - name: vote-counter
-      url: http://vote-counter.default.svc.cluster.local/ # a Knative Service or any other HTTP service
+      function: {} # the operator creates the Secret votes-vote-counter-runtime for its pods
       eventNames: [INSERT]
       streamViewType: NEW_IMAGE
       batchSize: 50 # the function counts a batch in one transaction, which allows 100 actions

@@ -8,7 +8,6 @@ import dev.tepui.e2e.application.Python;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.process.Ports;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,9 +80,8 @@ class ApplicationsTest {
     @ClusterTest
     void shouldCountEachVoteOnceDespiteLostResponses(TestCluster cluster) throws IOException {
         ExternalCommand.require("the AWS SDK for JavaScript", JavaScript.isInstalled());
-        Map<String, String> port = Map.of("PORT", Integer.toString(Ports.allocate()));
 
-        String reported = run(cluster, "serverless", JavaScript.DIRECTORY, port);
+        String reported = run(cluster, "serverless", JavaScript.DIRECTORY, Map.of());
 
         assertThat(reported).containsPattern("(?m)^[1-9]\\d* were redelivered").contains("120 votes are counted.");
     }

@@ -198,7 +198,7 @@ final class InvocationQueues {
     }
 
     private static SendOutcome noInstance(Invocation invocation) {
-        return new Waiting("no instance of the function is connected; start one with AWS_LAMBDA_RUNTIME_API from the"
-                + " Secret " + invocation.function());
+        return new Waiting("no instance of the function is connected, or all are stuck past their timeout; start or"
+                + " restart one with the environment from the Secret " + invocation.function());
     }
 }
