@@ -9,6 +9,8 @@
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
   <logger name="io.vertx" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
+  <!-- The Kafka client warns of every connection attempt while a broker starts. -->
+  <logger name="org.apache.kafka" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

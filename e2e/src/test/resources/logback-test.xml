@@ -12,6 +12,8 @@
   <!-- The Kinesis Client Library and its adapter tell every step, and every request that fails while members are down. -->
   <logger name="software.amazon.kinesis" level="${kcl.log:-OFF}"/>
   <logger name="com.amazonaws" level="${kcl.log:-OFF}"/>
+  <!-- The Kafka client warns of every connection attempt while a broker starts. -->
+  <logger name="org.apache.kafka" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>
