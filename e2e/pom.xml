@@ -132,6 +132,23 @@
       <artifactId>lucene-core</artifactId>
       <version>${lucene.version}</version>
     </dependency>
+    <!-- Reads the topics of Kafka sinks, in tests and a benchmark. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${kafka.version}</version>
+      <exclusions>
+        <!-- Sinks do not use these codecs. -->
+        <exclusion>
+          <groupId>com.github.luben</groupId>
+          <artifactId>zstd-jni</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.xerial.snappy</groupId>
+          <artifactId>snappy-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.luaj</groupId>
       <artifactId>luaj-jse</artifactId>
@@ -330,17 +347,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- The Kafka broker. -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
       <version>${kafka.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- jcl-over-slf4j replaces it. -->
+        <exclusion>
+          <groupId>commons-logging</groupId>
+          <artifactId>commons-logging</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.amazonaws</groupId>
@@ -474,6 +492,23 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The class path of the Kafka broker, which runs as a child process. -->
+            <id>kafka-broker</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>
+                org.apache.kafka,org.scala-lang,at.yawk.lz4,ch.qos.logback,com.dynatrace.hash4j,com.fasterxml.jackson,
+                com.github.ben-manes.caffeine,com.google.re2j,com.typesafe.scala-logging,com.yammer.metrics,
+                commons-validator,net.sf.jopt-simple,net.sourceforge.argparse4j,org.bitbucket.b_c,org.hdrhistogram,
+                org.apache.logging.log4j,org.pcollections,org.slf4j,org.yaml
+              </includeGroupIds>
+              <outputDirectory>${project.build.directory}/kafka</outputDirectory>
             </configuration>
           </execution>
         </executions>
