@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  *   <li>{@code flat} compares tables of different sizes;
  *   <li>{@code transactions} compares transactions with single writes;
  *   <li>{@code deliveries} compares writes with and without change consumers;
+ *   <li>{@code sinks} measures the delivery latency and CPU cost of stream sinks;
  *   <li>{@code freshness} measures how soon reads reflect a write;
  *   <li>{@code backups} compares backups and restores with writes;
  *   <li>{@code bulk} compares bulk puts with BatchWriteItem;
@@ -63,6 +64,7 @@ public final class BenchmarkMain {
             case SYSTEMS, TARGETS -> new Comparison(targets, size).run();
             case PEERS -> new PeerComparison(targets, size).run();
             case DELIVERIES -> new WriteCosts(size).run(targets);
+            case SINKS -> SinkCosts.run(targets, size);
             case ITEMS -> new TableSizeScaling(size).run(targets.tepui(1));
             case TRANSACTIONS -> new TransactionCosts(targets, size).run();
             case FRESHNESS -> new Freshness(size).run(targets.tepui(3));

@@ -22,6 +22,7 @@ abstract class Connection implements AutoCloseable {
     private ByteBuffer out;
     private ByteBuffer in = ByteBuffer.allocate(16 * 1024);
     private long since;
+    private long number;
     /** The length of the response; negative until it is known. */
     private int total;
 
@@ -66,6 +67,15 @@ abstract class Connection implements AutoCloseable {
     /** The time from which the request's latency is measured. */
     long since() {
         return since;
+    }
+
+    /** The number of the last request in its workload, if the sender has set it. */
+    long number() {
+        return number;
+    }
+
+    void setNumber(long number) {
+        this.number = number;
     }
 
     private void flush() throws IOException {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
@@ -33,6 +34,7 @@ final class LoadGenerator {
     private final Supplier<List<InetSocketAddress>> addresses;
     private final Requests requests;
     private long next;
+    private LongConsumer onSuccess = number -> {};
 
     /** Starts with request number {@code first}. */
     LoadGenerator(InetSocketAddress address, Requests requests, long first) {
@@ -44,6 +46,11 @@ final class LoadGenerator {
         this.addresses = addresses;
         this.requests = requests;
         this.next = first;
+    }
+
+    /** Sets the listener that gets the number of each successful request, as soon as its response has arrived. */
+    void onSuccess(LongConsumer listener) {
+        onSuccess = listener;
     }
 
     /**
@@ -143,18 +150,20 @@ final class LoadGenerator {
         private void sendWhatIsDue(long start) throws IOException {
             long now = start;
             while (!free.isEmpty() && hasMore(now) && due(now) <= now) {
-                send(free.remove(), requests.request(next++), due(now));
+                send(free.remove(), next++, due(now));
                 sent++;
                 now = System.nanoTime();
             }
         }
 
-        private void send(Connection idle, byte[] request, long due) throws IOException {
+        private void send(Connection idle, long number, long due) throws IOException {
+            byte[] request = requests.request(number);
             Connection connection = idle;
             try {
                 if (failover) {
                     connection = reconnectIfNeeded(connection);
                 }
+                connection.setNumber(number);
                 connection.send(request, due);
             } catch (IOException e) {
                 abort(connection, true, e);
@@ -228,6 +237,7 @@ final class LoadGenerator {
                 throw new IOException(address + " took longer than " + LONGEST);
             }
             latencies.recordValue(TimeUnit.NANOSECONDS.toMicros(nanos));
+            onSuccess.accept(connection.number());
         }
 
         @Override

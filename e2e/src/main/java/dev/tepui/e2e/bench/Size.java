@@ -30,6 +30,8 @@ record Size(
         PEERS,
         /** Writes with change consumers against writes without. */
         DELIVERIES,
+        /** Writes with each kind of stream sink against writes without. */
+        SINKS,
         /** One target at increasing table sizes. */
         ITEMS,
         /** Transactions against single writes. */
@@ -112,6 +114,16 @@ record Size(
 
     /** Smoke test of {@link #DELIVERIES}. */
     static final Size DELIVERIES_SMOKE = new Size(Subject.DELIVERIES, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
+    /** The delivery latency and cost of stream sinks, on three members. Each table is warmed up for a fixed time. */
+    static final Size SINKS = new Size(
+            Subject.SINKS,
+            new WarmUp(Duration.ofSeconds(18), Duration.ofSeconds(18)),
+            Duration.ofSeconds(12),
+            List.of(10_000L));
+
+    /** Smoke test of {@link #SINKS}. */
+    static final Size SINKS_SMOKE = new Size(Subject.SINKS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
     /** One member at increasing table sizes. */
     static final Size FLAT =
@@ -225,6 +237,8 @@ record Size(
             case "peers-smoke" -> PEERS_SMOKE;
             case "deliveries" -> DELIVERIES;
             case "deliveries-smoke" -> DELIVERIES_SMOKE;
+            case "sinks" -> SINKS;
+            case "sinks-smoke" -> SINKS_SMOKE;
             case "flat" -> FLAT;
             case "flat-smoke" -> FLAT_SMOKE;
             case "transactions" -> TRANSACTIONS;
@@ -249,8 +263,8 @@ record Size(
             default ->
                 throw new IllegalArgumentException(
                         "unknown SIZE " + name + "; use full, smoke, vectors-fewer, peers-long, or one of peers,"
-                                + " targets, flat, transactions, deliveries, freshness, backups, bulk, security,"
-                                + " global, dax, vectors and graph, optionally with the suffix -smoke");
+                                + " targets, flat, transactions, deliveries, sinks, freshness, backups, bulk,"
+                                + " security, global, dax, vectors and graph, optionally with the suffix -smoke");
         };
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.bench;
 
+import dev.tepui.e2e.kafka.KafkaBroker;
 import dev.tepui.e2e.pool.JoinedPools;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.ChildProcess;
@@ -140,6 +141,17 @@ final class Targets implements AutoCloseable {
             pool.restart(member, project, memberOptions());
             pool.awaitReady(member);
         });
+    }
+
+    /** A new pool of three members whose admin API and credentials are accessible. The caller closes it. */
+    StandalonePool sinkPool() {
+        return StandalonePool.start(project, work.resolve("sinks"), 3, memberOptions());
+    }
+
+    /** A new Kafka broker. The caller closes it. */
+    KafkaBroker kafka() {
+        // The broker shares the CPUs with the members and runs only for minutes, so skip the optimizing compiler.
+        return KafkaBroker.start(project, work.resolve("kafka"), List.of("-XX:TieredStopAtLevel=1"));
     }
 
     /** A new etcd cluster of three members. The caller closes it. */

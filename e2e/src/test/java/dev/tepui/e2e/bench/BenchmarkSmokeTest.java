@@ -100,6 +100,12 @@ class BenchmarkSmokeTest {
 
     @Slow
     @Test
+    void shouldMeasureStreamSinks() throws IOException {
+        assertThat(report(Size.SINKS_SMOKE)).contains("| HTTP |", "| function |", "| Kafka |", "| none |");
+    }
+
+    @Slow
+    @Test
     void shouldMeasureHowSoonReadsShowAWrite() throws IOException {
         assertThat(report(Size.FRESHNESS_SMOKE)).contains("| Query of a global index | another member |");
     }
