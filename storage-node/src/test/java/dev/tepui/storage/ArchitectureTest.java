@@ -165,6 +165,19 @@ class ArchitectureTest {
                 .resideInAnyPackage("org.antlr..", BASE + ".api.partiql.grammar.."));
     }
 
+    /** A member without a Kafka sink must not load the client. */
+    @Test
+    void shouldUseTheKafkaClientOnlyBehindItsPort() {
+        check(noClasses()
+                .that()
+                .doNotHaveSimpleName("TransactionalProducer")
+                .and()
+                .doNotHaveSimpleName("ProducerFailures")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.apache.kafka.."));
+    }
+
     @Test
     void shouldKeepTheRaftAdapterIndependentOfWhatIsReplicated() {
         check(noClasses()
