@@ -72,7 +72,8 @@ final class SimulatedMigration {
         do {
             step();
             if (source.nowMillis > deadline) {
-                ShardLineage lineage = StreamCheckpoint.decode(follower.checkpoint()).lineage();
+                ShardLineage lineage =
+                        StreamCheckpoint.decode(follower.checkpoint()).lineage();
                 throw new AssertionError("the follower is stuck at %d: %s, childless %s, readable %s"
                         .formatted(source.nowMillis, batch, lineage.childless(), lineage.readable()));
             }

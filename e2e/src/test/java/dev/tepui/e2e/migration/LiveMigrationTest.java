@@ -1,0 +1,85 @@
+package dev.tepui.e2e.migration;
+
+import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.cluster.StorageNodeArchive;
+import dev.tepui.e2e.migration.MigrationRun.Stream;
+import dev.tepui.e2e.project.ProjectFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Migrates tables that are being written, while the source misbehaves and the member that runs the migrations is
+ * killed. A seed fixes the workload and the draws of faults, but not the timing of the processes.
+ */
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class LiveMigrationTest {
+    private static final long SEED = Long.getLong("tepui.seed", 20_261_226L);
+    private static final int SEEDS = Integer.getInteger("seeds", 20);
+    private static final int CONCURRENT_SEEDS = 4;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    static Path directory;
+
+    private static MigrationPools pools;
+
+    @BeforeAll
+    static void start() {
+        System.out.println("LiveMigrationTest: repeat with -Dtepui.seed=" + SEED + "; logs are in " + directory);
+        pools = new MigrationPools(directory, StorageNodeArchive.prepareOptions(ProjectFiles.find()));
+    }
+
+    @AfterAll
+    static void stop() {
+        pools.close();
+    }
+
+    @Test
+    void shouldEqualTheSourceAfterTheCutover() throws Exception {
+        migrate("one", SEED, List.of(Stream.COMPLETE, Stream.TRIMMED, Stream.DIRECT));
+    }
+
+    @Slow
+    @Test
+    void shouldEqualTheSourceWithManySeeds() throws Exception {
+        List<Stream> streams = List.of(Stream.COMPLETE, Stream.TRIMMED, Stream.COMPLETE, Stream.VANISHED);
+        for (int done = 0; done < SEEDS; done += CONCURRENT_SEEDS) {
+            migrate("many", SEED + done, streams.subList(0, Math.min(CONCURRENT_SEEDS, SEEDS - done)));
+        }
+    }
+
+    /** Runs one migration for each stream, with consecutive seeds. They share the kills and the split. */
+    private static void migrate(String name, long firstSeed, List<Stream> streams) throws Exception {
+        List<MigrationRun> runs = new ArrayList<>();
+        try {
+            for (Stream stream : streams) {
+                runs.add(new MigrationRun(pools, name, firstSeed + runs.size(), stream));
+            }
+            Concurrently.forEach(runs, MigrationRun::awaitPartialCopy);
+            pools.killLeader();
+            Concurrently.forEach(runs, MigrationRun::continueCopy);
+            Concurrently.forEach(runs, MigrationRun::awaitVerificationWithoutRepairs);
+            if (streams.contains(Stream.DIRECT)) {
+                pools.splitSource();
+            }
+            pools.killLeader();
+            Concurrently.forEach(runs, MigrationRun::loseChanges);
+            Concurrently.forEach(runs, run -> {
+                run.awaitRepair();
+                run.awaitAllFaults();
+            });
+            pools.awaitAllMembers();
+            Concurrently.forEach(runs, MigrationRun::cutOver);
+            Concurrently.forEach(runs, MigrationRun::assertTargetEqualsSource);
+        } finally {
+            runs.forEach(MigrationRun::close);
+        }
+    }
+}
