@@ -285,21 +285,27 @@ reasons:
   Copying:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Wait; `status.migration` reports the progress.
+    see: migration.md#initial-copy
   ReadOnly:
     Table: Ready=True
     action: Do not send writes to the table yet. Cut over when `MigrationSynced` is True.
+    see: migration.md#cutover
   FollowingSource:
     Table: MigrationSynced=True
     action: To cut over, stop the writes to the source and set `spec.migration.primary` to `Target`.
+    see: migration.md#cutover
   Draining:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Wait. If the reason persists, check that no client writes to the source.
+    see: migration.md#cutover
   CutOver:
     Table: MigrationSynced=True
     action: Remove `spec.migration` when you no longer need a rollback.
+    see: migration.md#cutover
   RollingBack:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Wait until the Table is ready, and then point your applications to the source.
+    see: migration.md#rollback
   MigrationBehind:
     Table: MigrationSynced=False
     action: Check the load of the pool and the capacity of the source. Do not cut over yet.
@@ -311,18 +317,23 @@ reasons:
   SourceCredentialsMissing:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Wait a few seconds. If the reason persists, create or label the Secret in the message.
+    see: migration.md#troubleshooting
   SourceAccessDenied:
     Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Correct the Secret or the IAM policy; the migration resumes automatically.
+    see: migration.md#iam-policy
   SourceThrottled:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Raise the capacity of the source, or stop other readers of its stream.
+    see: migration.md#troubleshooting
   SourceUnreachable:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Check the endpoint, its certificate and the network policies.
+    see: migration.md#troubleshooting
   SourceUnusable:
     Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Fix the cause in the message; the migration resumes automatically.
+    see: migration.md#troubleshooting
   MigrationFailing:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: If the reason persists, read the message and check the StoragePool.
@@ -330,11 +341,13 @@ reasons:
   MigrationRemoved:
     Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Restore `spec.migration` to resume, or delete the Table.
+    see: migration.md#troubleshooting
   RecoveryNeedsDecision:
     Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: >-
       To open the table as it is, remove `spec.migration`. To make it equal to the source, set `spec.migration.primary`
       to `Source`.
+    see: migration.md#troubleshooting
   ReplicaRefused:
     Table: ReplicasSynced=False
     GlobalTable: ReplicasSynced=False

@@ -4,6 +4,7 @@ import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static dev.tepui.e2e.operator.ProvisioningClient.PREFIX;
 import static dev.tepui.e2e.operator.ProvisioningClient.createTable;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -261,7 +262,7 @@ class TableChangesProcessTest {
         operator.pool().advanceMigration("moved", "Following");
         operator.awaitReason(path, "MigrationSynced", "FollowingSource");
         operator.awaitReady(path);
-        assertThat(api.mergePatch(path, removal).path("message").asText()).contains("before the cutover");
+        assertThatThrownBy(() -> api.mergePatch(path, removal)).hasMessageContaining("before the cutover");
 
         api.mergePatch(path, "{\"spec\": {\"migration\": {\"primary\": \"Target\"}}}");
         operator.awaitReason(path, "Ready", "Draining");

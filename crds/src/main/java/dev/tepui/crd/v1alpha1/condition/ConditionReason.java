@@ -113,7 +113,10 @@ public enum ConditionReason {
     MEMBERS_DIFFER("MembersDiffer"),
     /** A member does not respond to the operator, so a condition about all members cannot be confirmed. */
     MEMBERS_UNREACHABLE("MembersUnreachable"),
-    /** A Secret with a client access key or external credentials is unusable; the message names it and says why. */
+    /**
+     * A Secret with a client access key or external credentials is unusable, or the operator cannot create the Secret
+     * of a function sink; the message names it and gives the reason.
+     */
     SECRET_UNUSABLE("SecretUnusable"),
     /** The pool serves all requests, but some members are unavailable, so it has less redundancy. */
     DEGRADED("Degraded"),

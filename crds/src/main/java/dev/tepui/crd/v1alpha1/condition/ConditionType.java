@@ -34,7 +34,7 @@ public enum ConditionType {
     AUTHENTICATION_REQUIRED("AuthenticationRequired"),
     /**
      * True while a Secret with a client access key, or with the credentials of a stream sink or a migration, is
-     * unusable; absent otherwise.
+     * unusable or cannot be generated; absent otherwise.
      */
     CREDENTIALS_INVALID("CredentialsInvalid"),
     /** Whether all files of the members are encrypted; absent if the pool's spec does not enable encryption. */
