@@ -1,7 +1,6 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.bulk.Pause;
-import dev.tepui.storage.background.migration.ItemRepair.Suspect;
 import dev.tepui.storage.background.migration.source.SourceChange;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
@@ -35,40 +34,48 @@ record ForeignWriteDetector(Groups groups, Scheduler scheduler, Transfer transfe
     private static final long WAIT_MAX_MILLIS = 2_000;
     private static final long POLL_MILLIS = 100;
 
+    /**
+     * An item that differs between the tables.
+     *
+     * @param isLatest whether the source still has the change's image. Otherwise a later change follows
+     */
+    private record Difference(Bytes position, SourceChange change, boolean isLatest) {}
+
     /** Returns the number of items with a foreign write; empty if reverse replication is too far behind to decide. */
     OptionalLong count(List<SourceChange> changes) throws InterruptedException {
-        List<Suspect> suspects = differingFromTarget(changes);
+        List<SourceChange> suspects = differingFromTarget(changes);
         long foreign = 0;
         for (int round = 0; round < ROUNDS_MAX && !suspects.isEmpty(); round++) {
             ReverseBacklog start = ReverseBacklog.read(groups, table, capture);
             if (!awaitPassed(start)) {
                 return OptionalLong.empty();
             }
-            List<Suspect> differing = differingNow(suspects);
-            Set<Bytes> unchanged = unchangedSince(start, differing);
+            List<Difference> differences = differingNow(suspects);
+            Set<Bytes> unchanged = unchangedSince(start, differences);
             foreign += unchanged.size();
-            suspects = differing.stream()
-                    .filter(suspect -> !unchanged.contains(suspect.position()))
+            suspects = differences.stream()
+                    .filter(difference -> difference.isLatest() && !unchanged.contains(difference.position()))
+                    .map(Difference::change)
                     .toList();
         }
         return OptionalLong.of(foreign);
     }
 
-    private List<Suspect> differingFromTarget(List<SourceChange> changes) throws InterruptedException {
+    private List<SourceChange> differingFromTarget(List<SourceChange> changes) throws InterruptedException {
         Map<Bytes, SourceChange> last = new LinkedHashMap<>();
         changes.forEach(change -> last.put(transfer.keys().position(change.key()), change));
-        List<Suspect> suspects = new ArrayList<>();
+        List<SourceChange> suspects = new ArrayList<>();
         for (List<SourceChange> chunk : Chunks.forReads(List.copyOf(last.values()), ForeignWriteDetector::bytes)) {
-            List<Item> present =
-                    transfer.target().get(chunk.stream().map(SourceChange::key).toList());
-            for (int i = 0; i < chunk.size(); i++) {
-                SourceChange change = chunk.get(i);
-                if (!ItemEquality.equal(change.newImage(), present.get(i))) {
-                    suspects.add(new Suspect(transfer.keys().position(change.key()), bytes(change)));
-                }
-            }
+            List<Item> target = transfer.target().get(keys(chunk));
+            IntStream.range(0, chunk.size())
+                    .filter(i -> !ItemEquality.equal(chunk.get(i).newImage(), target.get(i)))
+                    .forEach(i -> suspects.add(chunk.get(i)));
         }
         return suspects;
+    }
+
+    private static List<Item> keys(List<SourceChange> changes) {
+        return changes.stream().map(SourceChange::key).toList();
     }
 
     private static long bytes(SourceChange change) {
@@ -86,26 +93,27 @@ record ForeignWriteDetector(Groups groups, Scheduler scheduler, Transfer transfe
         return true;
     }
 
-    private List<Suspect> differingNow(List<Suspect> suspects) throws InterruptedException {
-        List<Suspect> differing = new ArrayList<>();
-        for (List<Suspect> chunk : Chunks.forReads(suspects, Suspect::bytes)) {
-            List<Item> keys = chunk.stream()
-                    .map(suspect -> transfer.keys().key(suspect.position()))
-                    .toList();
-            Map<Bytes, Item> source = transfer.source()
-                    .get(keys, (items, sequence) -> transfer.keys().byPosition(items));
-            List<Item> target = transfer.target().get(keys);
-            IntStream.range(0, keys.size())
-                    .filter(i -> !ItemEquality.equal(source.get(chunk.get(i).position()), target.get(i)))
-                    .forEach(i -> differing.add(chunk.get(i)));
+    private List<Difference> differingNow(List<SourceChange> suspects) throws InterruptedException {
+        List<Difference> differences = new ArrayList<>();
+        for (List<SourceChange> chunk : Chunks.forReads(suspects, ForeignWriteDetector::bytes)) {
+            Map<Bytes, Item> source = transfer.source().get(keys(chunk), (items, sequence) -> transfer.keys().byPosition(items));
+            List<Item> target = transfer.target().get(keys(chunk));
+            for (int i = 0; i < chunk.size(); i++) {
+                SourceChange change = chunk.get(i);
+                Bytes position = transfer.keys().position(change.key());
+                Item item = source.get(position);
+                if (!ItemEquality.equal(item, target.get(i))) {
+                    differences.add(new Difference(position, change, ItemEquality.equal(item, change.newImage())));
+                }
+            }
         }
-        return differing;
+        return differences;
     }
 
     /** Comparing values would not do, because an item can change and change back. */
-    private Set<Bytes> unchangedSince(ReverseBacklog start, List<Suspect> suspects) throws InterruptedException {
-        Map<Integer, List<Bytes>> byGroup = suspects.stream()
-                .map(Suspect::position)
+    private Set<Bytes> unchangedSince(ReverseBacklog start, List<Difference> differences) throws InterruptedException {
+        Map<Integer, List<Bytes>> byGroup = differences.stream()
+                .map(Difference::position)
                 .collect(Collectors.groupingBy(
                         position -> groups.groupOf(KeyCodec.Key.at(position).hash())));
         Set<Bytes> unchanged = new HashSet<>();

@@ -1,9 +1,6 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.migration.source.SourceExport;
-import dev.tepui.storage.model.encoding.BinaryReader;
-import dev.tepui.storage.model.encoding.BinaryWriter;
-import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.MigrationVersion;
 import dev.tepui.storage.pool.migration.MigrationWrite;
@@ -29,7 +26,6 @@ final class InitialCopy {
         IntStream.range(0, segments.size()).forEach(segment -> workers.start(() -> scan(segment)));
     }
 
-    /** The export's files are dealt out to the segments in turn. */
     void startLoad(SourceExport export) {
         IntStream.range(0, segments.size()).forEach(segment -> workers.start(() -> load(export, segment)));
     }
@@ -53,39 +49,19 @@ final class InitialCopy {
     }
 
     private void load(SourceExport export, int segment) throws InterruptedException {
-        while (!segments.get(segment).done()) {
-            segments.set(segment, workers.retry(() -> loadFile(export, segment)));
-        }
-    }
-
-    /** Loads the rest of the segment's current file, and returns the progress after it. */
-    private Segment loadFile(SourceExport export, int segment) throws InterruptedException {
-        Bytes cursor = segments.get(segment).cursor();
-        BinaryReader in = new BinaryReader((cursor == null ? cursor(segment, 0) : cursor).array());
-        int file = (int) in.getVarint();
-        long loaded = in.getVarint();
-        if (file >= export.files()) {
-            return segments.get(segment).after(null, 0);
-        }
-        try (SourceExport.Items items = export.open(file, loaded)) {
-            for (int count = loadPage(items); count > 0; count = loadPage(items)) {
-                loaded += count;
-                segments.set(segment, segments.get(segment).after(cursor(file, loaded), count));
+        try (ExportSegment files = new ExportSegment(export, segment, segments.size())) {
+            while (!segments.get(segment).done()) {
+                segments.set(segment, workers.retry(() -> loadPage(files, segments.get(segment))));
             }
         }
-        return segments.get(segment).after(cursor(file + segments.size(), 0), 0);
     }
 
-    private int loadPage(SourceExport.Items items) throws InterruptedException {
+    private Segment loadPage(ExportSegment files, Segment at) throws InterruptedException {
         return transfer.permits().with(() -> {
-            List<Item> page = items.next();
-            write(page, MigrationVersion.UNORDERED);
-            return page.size();
+            ExportSegment.Page page = files.read(at);
+            write(page.items(), MigrationVersion.UNORDERED);
+            return page.next();
         });
-    }
-
-    private static Bytes cursor(int file, long items) {
-        return new Bytes(new BinaryWriter(16).putVarint(file).putVarint(items).toByteArray());
     }
 
     private void write(List<Item> items, long sequence) throws InterruptedException {

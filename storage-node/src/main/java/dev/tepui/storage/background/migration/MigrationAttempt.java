@@ -159,7 +159,7 @@ final class MigrationAttempt implements AutoCloseable {
             case COPY -> sweeps.copy(spec.copy());
             case VERIFY -> sweeps.verify(spec);
             case CUT_OVER -> cutOver(decision, table);
-            case ROLL_BACK -> tryFinishRollback(decision, table);
+            case ROLL_BACK -> tryFinishRollback(table);
             default -> {
                 sweeps.close();
                 if (decision.phase() != MigrationProgress.Phase.STARTING) {
@@ -179,10 +179,10 @@ final class MigrationAttempt implements AutoCloseable {
         LOG.info("cut over a migration table={}", table.name());
     }
 
-    private void tryFinishRollback(Decision decision, Table table) throws InterruptedException {
+    private void tryFinishRollback(Table table) throws InterruptedException {
         if (Stages.await(session.isReverseDrained())) {
             recorder.update(RunnerState::afterRollback);
-            recorder.save(decision, null);
+            recorder.save(decide(table.migration().in(Migration.Stage.INBOUND), null), null);
             Stages.await(session.finishRollback());
             isOver = true;
             LOG.info("rolled back a migration table={}", table.name());

@@ -60,14 +60,7 @@ final class MigrationPlanner {
     static Decision decide(Facts facts) {
         return switch (facts.migration().stage()) {
             case INBOUND -> inbound(facts);
-            case OPEN ->
-                new Decision(
-                        Step.NONE,
-                        Phase.CUT_OVER,
-                        facts.migration().spec().reverseReplication()
-                                ? "The table accepts writes and replicates them to the source."
-                                : "The table accepts writes. Remove spec.migration to end the migration.",
-                        hasRecentForeignWrite(facts));
+            case OPEN -> open(facts);
             case ROLLING_BACK ->
                 new Decision(
                         Step.ROLL_BACK,
@@ -78,13 +71,21 @@ final class MigrationPlanner {
         };
     }
 
+    private static Decision open(Facts facts) {
+        String message = facts.migration().spec().reverseReplication()
+                ? "The table accepts writes and replicates them to the source."
+                : "The table accepts writes. Remove spec.migration to end the migration.";
+        String gap = facts.state().gap() ? " The source's stream had a gap, so writes to it may be unreported." : "";
+        return new Decision(Step.NONE, Phase.CUT_OVER, message + gap, hasRecentForeignWrite(facts));
+    }
+
     private static Decision inbound(Facts facts) {
         RunnerState state = facts.state();
         boolean wantsCutover = facts.migration().spec().primary() == Primary.TARGET;
         String waiting = wantsCutover ? " The cutover waits for it." : "";
         if (facts.stream() == null) {
             String what = state.gap()
-                    ? "Changes of the source may be missing. Its stream must be readable before they can be repaired."
+                    ? "Changes of the source may be missing. Checking its stream before a verification."
                     : "Checking the source and its stream.";
             return new Decision(Step.NONE, Phase.STARTING, what + waiting);
         }
