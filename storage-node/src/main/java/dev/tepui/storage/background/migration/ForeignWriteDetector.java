@@ -96,7 +96,8 @@ record ForeignWriteDetector(Groups groups, Scheduler scheduler, Transfer transfe
     private List<Difference> differingNow(List<SourceChange> suspects) throws InterruptedException {
         List<Difference> differences = new ArrayList<>();
         for (List<SourceChange> chunk : Chunks.forReads(suspects, ForeignWriteDetector::bytes)) {
-            Map<Bytes, Item> source = transfer.source().get(keys(chunk), (items, sequence) -> transfer.keys().byPosition(items));
+            Map<Bytes, Item> source = transfer.source()
+                    .get(keys(chunk), (items, sequence) -> transfer.keys().byPosition(items));
             List<Item> target = transfer.target().get(keys(chunk));
             for (int i = 0; i < chunk.size(); i++) {
                 SourceChange change = chunk.get(i);

@@ -107,8 +107,8 @@ final class MigrationPlanner {
 
     private static String verificationReason(Facts facts) {
         if (facts.state().gap()) {
-            return "Changes of the source may be missing, because its stream was trimmed or replaced, or it was written"
-                    + " after a cutover. A verification compares and repairs all items.";
+            return "Changes of the source may be missing: its stream was trimmed or replaced, does not reach back to"
+                    + " the export, or had writes after a cutover. A verification compares and repairs all items.";
         }
         if (facts.state().unverified()) {
             boolean rolledBack = !facts.migration().cutover().equals(Migration.Cutover.NONE);

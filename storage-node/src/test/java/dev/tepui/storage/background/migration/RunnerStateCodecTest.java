@@ -22,7 +22,8 @@ class RunnerStateCodecTest {
 
         Bytes stored = RunnerStateCodec.encode(state);
 
-        assertThat(HexFormat.of().formatHex(stored.array())).isEqualTo("010101690101070101016502010109ac020000020101000101017401010109ac02000000000405");
+        assertThat(HexFormat.of().formatHex(stored.array()))
+                .isEqualTo("010101690101070101016502010109ac020000020101000101017401010109ac02000000000405");
         assertThat(RunnerStateCodec.decode(stored)).isEqualTo(state);
     }
 
