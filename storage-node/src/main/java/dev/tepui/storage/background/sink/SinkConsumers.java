@@ -47,12 +47,6 @@ public final class SinkConsumers {
         this.parts = parts;
     }
 
-    /** Supports only HTTP sinks without credentials. */
-    public SinkConsumers(
-            Poster poster, String region, LongSupplier epochMillis, RandomGenerator random, SinkObserver observer) {
-        this(new Parts(poster, ExternalCredentials.NONE, null, null, region, epochMillis, random, observer));
-    }
-
     /** Returns one consumer for each sink of the table that can start. */
     public List<ChangeConsumer> of(Table table) {
         return table.consumers().sinks().wanted().stream()

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DeliverySchedulerTest {
@@ -125,6 +126,19 @@ class DeliverySchedulerTest {
         }
     }
 
+    private record Term(int group, int number, AtomicInteger current) implements Leadership {
+        @Override
+        public boolean isHeld() {
+            return number == current.get();
+        }
+
+        @Override
+        public CompletionStage<Boolean> confirm() {
+            return CompletableFuture.completedFuture(isHeld());
+        }
+    }
+
+    private final AtomicInteger term = new AtomicInteger();
     private final InMemoryPool pool = new InMemoryPool();
     private final VirtualTime time = new VirtualTime();
 
@@ -146,7 +160,7 @@ class DeliverySchedulerTest {
                 null);
         DeliveryScheduler deliveries = new DeliveryScheduler(
                 new DeliveryScheduler.Parts(pool, time, executor, DeliveryObserver.NONE),
-                new DeliveryScheduler.Scope(pool::current, table -> List.of(consumer), group -> group == 0));
+                new DeliveryScheduler.Scope(pool::current, table -> List.of(consumer), group -> group == 0, group -> new Term(group, term.get(), term)));
         deliveries.start();
         return deliveries;
     }
@@ -192,6 +206,26 @@ class DeliverySchedulerTest {
         deliveries.changed(0, table());
         time.pass(5);
         assertThat(batches).containsExactly(1, 1, 5, 2);
+    }
+
+    /** The late response to the old term must not advance the position, from which the new term starts. */
+    @Test
+    void shouldEndADeliveryWithItsRaftTerm() {
+        Distant remote = new Distant(new ArrayList<>(), new ArrayList<>());
+        consumer = remote;
+        start(Runnable::run);
+        Capture.Spec wish = new Capture.Spec(remote.capture(), Images.NONE, Capture.Use.DELIVER);
+        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish)));
+        put(1);
+        time.pass(200);
+
+        term.incrementAndGet();
+        remote.respond(0);
+        time.pass(2_000);
+
+        assertThat(remote.batches()).extracting(batch -> batch.leadership().isHeld()).containsExactly(false, true);
+        assertThat(remote.batches().getLast().changes())
+                .isEqualTo(remote.batches().getFirst().changes());
     }
 
     /** A new region may receive an item from a region that has not yet seen its deletion. */

@@ -32,7 +32,7 @@ class FilterCriteriaTest {
             {"eventName":["INSERT"]} ; {"eventName":["MODIFY"]}                               | INSERT MODIFY
             """)
     void shouldMatchRecordsAsLambdaDoes(String patterns, String expected) {
-        FilterCriteria filter = new FilterCriteria(List.of(patterns.split(";")));
+        FilterCriteria filter = new FilterCriteria(List.of(patterns.split(";", -1)));
 
         assertThat(Stream.of(ChangeEventsTest.INSERT, ChangeEventsTest.MODIFY, ChangeEventsTest.EXPIRY)
                         .filter(change -> filter.matches(records.record(0, change)))
