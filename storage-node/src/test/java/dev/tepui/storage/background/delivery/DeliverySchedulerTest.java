@@ -160,7 +160,11 @@ class DeliverySchedulerTest {
                 null);
         DeliveryScheduler deliveries = new DeliveryScheduler(
                 new DeliveryScheduler.Parts(pool, time, executor, DeliveryObserver.NONE),
-                new DeliveryScheduler.Scope(pool::current, table -> List.of(consumer), group -> group == 0, group -> new Term(group, term.get(), term)));
+                new DeliveryScheduler.Scope(
+                        pool::current,
+                        table -> List.of(consumer),
+                        group -> group == 0,
+                        group -> new Term(group, term.get(), term)));
         deliveries.start();
         return deliveries;
     }
@@ -223,7 +227,9 @@ class DeliverySchedulerTest {
         remote.respond(0);
         time.pass(2_000);
 
-        assertThat(remote.batches()).extracting(batch -> batch.leadership().isHeld()).containsExactly(false, true);
+        assertThat(remote.batches())
+                .extracting(batch -> batch.leadership().isHeld())
+                .containsExactly(false, true);
         assertThat(remote.batches().getLast().changes())
                 .isEqualTo(remote.batches().getFirst().changes());
     }
