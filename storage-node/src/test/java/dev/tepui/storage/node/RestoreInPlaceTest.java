@@ -50,6 +50,9 @@ class RestoreInPlaceTest {
     /** The partition keys of the events that the sink has accepted, in order. */
     private final List<String> events = new CopyOnWriteArrayList<>();
 
+    /** The partition keys of the existing items that a sink with an initial snapshot has accepted. */
+    private final List<String> snapshot = new CopyOnWriteArrayList<>();
+
     private volatile boolean sinkIsDown;
     private HttpServer sink;
     private NodeInProcess node;
@@ -69,6 +72,15 @@ class RestoreInPlaceTest {
                 batch.forEach(event -> events.add(((JsonObject) event).getString("partitionkey")));
             }
             exchange.sendResponseHeaders(down ? 503 : 204, -1);
+            exchange.close();
+        });
+        sink.createContext("/mirror", exchange -> {
+            new JsonArray(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))
+                    .stream()
+                            .map(JsonObject.class::cast)
+                            .filter(event -> event.containsKey("tepuisnapshot"))
+                            .forEach(event -> snapshot.add(event.getString("partitionkey")));
+            exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
         sink.start();
@@ -92,7 +104,8 @@ class RestoreInPlaceTest {
                                 .getInteger("current")
                         == PoolVersion.NEWEST);
         admin("PUT", TABLE, """
-                {'resource': 'uid', 'streamSinks': [{'name': 'audit', 'url': 'http://%s:%d/'}],
+                {'resource': 'uid', 'streamSinks': [{'name': 'audit', 'url': 'http://%1$s:%2$d/'},
+                  {'name': 'mirror', 'url': 'http://%1$s:%2$d/mirror', 'initialSnapshot': true}],
                  'definition': {'TableName': 'orders', 'BillingMode': 'PAY_PER_REQUEST',
                   'AttributeDefinitions': [{'AttributeName': 'id', 'AttributeType': 'S'},
                                            {'AttributeName': 'v', 'AttributeType': 'S'}],
@@ -257,6 +270,7 @@ class RestoreInPlaceTest {
         call("DeleteItem", "'Key': {'id': {'S': 'b'}}");
         JsonObject before = state();
         sinkIsDown = true;
+        snapshot.clear();
         Set<String> afterRestoredRead = ConcurrentHashMap.newKeySet();
         List<CompletableFuture<List<String>>> writers = Stream.of("x", "y", "z")
                 .map(name -> CompletableFuture.supplyAsync(
@@ -279,6 +293,7 @@ class RestoreInPlaceTest {
         assertThat(later.stream().map(key -> key.replace("-left", "-right"))).allMatch(later::contains);
         assertThat(later.stream().map(key -> key.replace("-right", "-left"))).allMatch(later::contains);
         checkStreamsAndSink(before.getString("latestStreamArn"), earlier, later);
+        patiently().until(() -> snapshot.containsAll(List.of("a", "b")));
 
         restore("{'backupArn': '" + replacedBackup() + "'}");
         assertThat(isDamaged()).isTrue();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.ItemKey;
@@ -225,6 +226,16 @@ class RouterTest {
                 assertThat(applied(text)).isEqualTo(1);
             }
         }
+    }
+
+    @Test
+    void shouldNotForwardTheDeliveryPositionOfADeposedLeader() {
+        world(1);
+        Command save = new Command.PassChanges(1, "sink", Position.endOf(7));
+
+        assertThatThrownBy(() -> await(routers.get(0).write(0, save)))
+                .hasCauseInstanceOf(Groups.UnavailableException.class);
+        assertThat(seen).isEmpty();
     }
 
     @Test
