@@ -53,7 +53,7 @@ final class HnswBuilder {
     private final Row[] nodes;
     private final List<Row> heldOut;
 
-    /** Uses as many loose rows as fit into one HNSW index. There must be at least {@link #ROWS_MIN}. */
+    /** Uses as many loose rows as fit into one HNSW index. There must be many more than {@link #PROBES}. */
     HnswBuilder(VectorRows rows, DistanceFunction function, Row[] loose) {
         this.rows = rows;
         this.function = function;

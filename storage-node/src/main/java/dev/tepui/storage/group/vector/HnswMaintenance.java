@@ -31,7 +31,7 @@ final class HnswMaintenance {
 
     /** Records a client's search of a partition. The partition may be null. */
     void recordSearch(Partition partitionOrNull) {
-        if (partitionOrNull != null && rows.areQuantized() && partitionOrNull.recordSearch()) {
+        if (partitionOrNull != null && rows.areQuantized() && partitionOrNull.recordSearch(memory.hnswRowsMin())) {
             pending.add(partitionOrNull);
         }
     }
@@ -67,7 +67,7 @@ final class HnswMaintenance {
 
     private void build(Partition partition, Row[] looseOrNull) {
         if (looseOrNull == null
-                || looseOrNull.length < HnswBuilder.ROWS_MIN
+                || looseOrNull.length < memory.hnswRowsMin()
                 || !memory.canSpareHeap(HnswBuilder.expectedHeapBytes(looseOrNull.length))) {
             return;
         }

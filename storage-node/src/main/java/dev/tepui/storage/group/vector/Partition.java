@@ -104,11 +104,11 @@ final class Partition {
     }
 
     /** Records a search and returns whether an HNSW index should be built. Does not need the lock of the rows. */
-    synchronized boolean recordSearch() {
+    synchronized boolean recordSearch(int hnswRowsMin) {
         if (searchesToWait > 0) {
             searchesToWait--;
         }
-        return searchesToWait == 0 && size >= HnswBuilder.ROWS_MIN;
+        return searchesToWait == 0 && size >= hnswRowsMin;
     }
 
     /** Defers the next HNSW build by this many searches. Does not need the lock of the rows. */

@@ -35,6 +35,8 @@ public final class VectorMemory {
     /** The ratio of the total limit to the heap allowance, which converts heap bytes into counted bytes. */
     private final double heapFactor;
 
+    private final int hnswRowsMin;
+
     private long blocks;
     private long heapBytes;
     private volatile long limitBytes;
@@ -47,8 +49,19 @@ public final class VectorMemory {
 
     /** Also limits the on-heap data to {@code heapLimitBytes}, which must not be 0. */
     VectorMemory(long limitBytes, long heapLimitBytes) {
+        this(limitBytes, heapLimitBytes, HnswBuilder.ROWS_MIN);
+    }
+
+    /** Also specifies {@link #hnswRowsMin}. */
+    VectorMemory(long limitBytes, long heapLimitBytes, int hnswRowsMin) {
         this.limitBytes = limitBytes;
         this.heapFactor = (double) limitBytes / heapLimitBytes;
+        this.hnswRowsMin = hnswRowsMin;
+    }
+
+    /** The smallest number of vectors for which an HNSW index is worth its memory. */
+    int hnswRowsMin() {
+        return hnswRowsMin;
     }
 
     /** The off-heap size of a vector: its floats and its {@link QuantizedVector}. */

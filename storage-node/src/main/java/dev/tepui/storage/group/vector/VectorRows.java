@@ -305,7 +305,7 @@ final class VectorRows {
     /** Returns the loose rows of the partitions that are large enough for what remains of a saved HNSW index. */
     List<Row> linkable() {
         return locked(() -> partitions.values().stream()
-                        .filter(partition -> partition.looseCount() >= HnswBuilder.ROWS_MIN / 2)
+                        .filter(partition -> partition.looseCount() >= memory.hnswRowsMin() / 2)
                         .map(Partition::loose)
                         .toList())
                 .stream()

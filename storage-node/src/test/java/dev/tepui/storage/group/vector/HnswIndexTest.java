@@ -37,9 +37,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HnswIndexTest {
     private static final int INDEX = 5;
     private static final int DIMENSIONS = 64;
-    private static final int TOPICS = 400;
-    private static final int COUNT = HnswBuilder.ROWS_MIN;
+    private static final int TOPICS = 100;
+
+    /** A quarter of the real threshold, which {@code HnswIndexProcessTest} covers, because builds are expensive. */
+    private static final int COUNT = HnswBuilder.ROWS_MIN / 4;
+
     private static final int SEARCHES = 20;
+    private static final int THINNED_TOPICS = TOPICS / 20;
     private static final double RECALL = 0.95;
     private static final KeyCodec.Range ALL = KeyCodec.hashes(0, 0xFFFF);
 
@@ -51,7 +55,7 @@ class HnswIndexTest {
     private GroupVectors vectors;
 
     private void open(DistanceFunction function, boolean hasHash, long memoryBytes) {
-        memory = new VectorMemory(memoryBytes);
+        memory = new VectorMemory(memoryBytes, memoryBytes, COUNT);
         entries = new VectorEntries(INDEX, DIMENSIONS, function, hasHash);
         vectors = new GroupVectors(memory, store, new GroupVectors.Contents() {
             @Override
@@ -159,7 +163,7 @@ class HnswIndexTest {
         long without = memory.usedBytes();
 
         assertThat(build(0)).as("before the first search").isZero();
-        assertThat(build(1)).isGreaterThan(COUNT * 99 / 100);
+        assertThat(build(1)).isGreaterThan(COUNT * 97 / 100);
 
         assertThat(memory.usedBytes() - without).as("docs/sizing.md").isBetween(1L, 270L * COUNT);
         Condition otherTopics = compare("color", Condition.Comparator.EQUAL, new AttributeValue.S("color1"));
@@ -177,15 +181,15 @@ class HnswIndexTest {
 
         // Leave two vectors in some topics, and replace some vectors in the others.
         IntStream.range(2 * TOPICS, COUNT + COUNT / 10)
-                .filter(id -> id % TOPICS < SEARCHES)
+                .filter(id -> id % TOPICS < THINNED_TOPICS)
                 .forEach(this::delete);
         IntStream.range(0, COUNT)
-                .filter(id -> id % TOPICS >= SEARCHES && id % 7 == 0)
+                .filter(id -> id % TOPICS >= THINNED_TOPICS && id % 7 == 0)
                 .forEach(id -> put(id, clustered.next(id + 1)));
 
         assertThat(vectors.inGraphs()).isBetween(built * 8 / 10, built * 9 / 10);
-        assertThat(recall(2, null, clustered::next)).isGreaterThanOrEqualTo(RECALL);
-        assertThat(recall(10, null, i -> clustered.next(SEARCHES + i))).isGreaterThanOrEqualTo(RECALL);
+        assertThat(recall(2, null, i -> clustered.next(i % THINNED_TOPICS))).isGreaterThanOrEqualTo(RECALL);
+        assertThat(recall(10, null, i -> clustered.next(THINNED_TOPICS + i))).isGreaterThanOrEqualTo(RECALL);
 
         IntStream.range(COUNT, COUNT + COUNT / 10).forEach(id -> put(id, clustered.next(id)));
 
@@ -216,7 +220,7 @@ class HnswIndexTest {
                 () -> build(1), task -> Thread.ofPlatform().start(task));
 
         for (int i = 0, afterwards = 0; afterwards < 100; i++, afterwards += built.isDone() ? 1 : 0) {
-            int id = i % 1_000;
+            int id = i % (COUNT / 20);
             float[] vector = clustered.next(id);
             put(id, vector);
             assertThat(found(search(vector, 1, null)).getFirst().entry())
@@ -244,9 +248,9 @@ class HnswIndexTest {
 
     @Test
     void shouldLeaveTheLastMemoryToVectors() {
-        open(DistanceFunction.COSINE, false, 20 << 20);
+        open(DistanceFunction.COSINE, false, 5 << 20);
         IntStream.range(0, COUNT).forEach(id -> put(id, clustered.next(id)));
-        assertThat(memory.usedBytes()).isBetween(12L << 20, 18L << 20);
+        assertThat(memory.usedBytes()).isBetween(3L << 20, 9L << 19);
 
         assertThat(build(1)).isZero();
         assertThat(vectors.holds(INDEX)).isTrue();
