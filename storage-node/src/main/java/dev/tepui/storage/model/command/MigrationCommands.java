@@ -91,5 +91,10 @@ public sealed interface MigrationCommands permits Command {
         MigrationAction(int code) {
             this.code = code;
         }
+
+        /** Whether it reports a result from all groups, so that it must not miss one that a split has created. */
+        public boolean reportsOnAllGroups() {
+            return this != CLAIM && this != CUT_OVER && this != FINISH_ROLLBACK;
+        }
     }
 }

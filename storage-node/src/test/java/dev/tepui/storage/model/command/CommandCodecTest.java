@@ -255,6 +255,7 @@ class CommandCodecTest {
         addChangeLog(all);
         TransactionMessages.add(all);
         ArchiveMessages.add(all);
+        MigrationMessages.add(all);
         addReplies(all);
         addReads(all);
         return all;

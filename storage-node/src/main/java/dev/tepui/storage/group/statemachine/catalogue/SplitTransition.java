@@ -87,6 +87,8 @@ public record SplitTransition(PlacementTransition placements) {
                 || command instanceof Command.FinishIndex
                 || command instanceof Command.ForgetStreams
                 || command instanceof Command.RemoveTable
+                || command instanceof Command.AdvanceMigration advance
+                        && advance.action().reportsOnAllGroups()
                 || command instanceof Command.FinishBackup;
         Placement placement = specifiesIt ? placements.placement(before) : null;
         if (placement == null) {
