@@ -53,7 +53,6 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.antlr</groupId>
