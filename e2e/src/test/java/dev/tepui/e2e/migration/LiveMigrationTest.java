@@ -32,7 +32,7 @@ class LiveMigrationTest {
 
     @BeforeAll
     static void start() {
-        System.out.println("LiveMigrationTest: repeat with -Dtepui.seed=" + SEED + "; logs are in " + directory);
+        report("repeat with -Dtepui.seed=" + SEED + "; logs are in " + directory);
         pools = new MigrationPools(directory, StorageNodeArchive.prepareOptions(ProjectFiles.find()));
     }
 
@@ -57,29 +57,38 @@ class LiveMigrationTest {
 
     /** Runs one migration for each stream, with consecutive seeds. They share the kills and the split. */
     private static void migrate(String name, long firstSeed, List<Stream> streams) throws Exception {
+        report("start");
         List<MigrationRun> runs = new ArrayList<>();
         try {
             for (Stream stream : streams) {
                 runs.add(new MigrationRun(pools, name, firstSeed + runs.size(), stream));
             }
-            Concurrently.forEach(runs, MigrationRun::awaitPartialCopy);
+            step("partial copy", runs, MigrationRun::awaitPartialCopy);
             pools.killLeader();
-            Concurrently.forEach(runs, MigrationRun::continueCopy);
-            Concurrently.forEach(runs, MigrationRun::awaitVerificationWithoutRepairs);
+            step("first kill", runs, MigrationRun::continueCopy);
+            step("verification", runs, MigrationRun::awaitVerificationWithoutRepairs);
             if (streams.contains(Stream.DIRECT)) {
                 pools.splitSource();
             }
             pools.killLeader();
-            Concurrently.forEach(runs, MigrationRun::loseChanges);
-            Concurrently.forEach(runs, run -> {
-                run.awaitRepair();
-                run.awaitAllFaults();
-            });
+            step("second kill", runs, MigrationRun::loseChanges);
+            step("repair", runs, MigrationRun::awaitRepair);
+            step("all faults", runs, MigrationRun::awaitAllFaults);
             pools.awaitAllMembers();
-            Concurrently.forEach(runs, MigrationRun::cutOver);
-            Concurrently.forEach(runs, MigrationRun::assertTargetEqualsSource);
+            step("cutover", runs, MigrationRun::cutOver);
+            step("comparison", runs, MigrationRun::assertTargetEqualsSource);
         } finally {
             runs.forEach(MigrationRun::close);
         }
+    }
+
+    private static void step(String name, List<MigrationRun> runs, Concurrently.Step<MigrationRun> step)
+            throws Exception {
+        Concurrently.forEach(runs, step);
+        report(name);
+    }
+
+    private static void report(String event) {
+        System.out.printf("LiveMigrationTest: %tT %s%n", System.currentTimeMillis(), event);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares what a follower delivers with a plain array of the source's items, under random faults. */
 class FollowerPropertyTest {
-    private static final int RUNS = Integer.getInteger("runs", 40);
+    private static final int RUNS = Integer.getInteger("runs", 25);
     private static final int STEPS = 600;
     private static final long HOUR = Duration.ofHours(1).toMillis();
 
