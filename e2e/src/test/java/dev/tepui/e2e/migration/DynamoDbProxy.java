@@ -25,8 +25,8 @@ final class DynamoDbProxy implements AutoCloseable {
     static final String ACCESS_KEY_ID = "migration";
 
     private static final Set<String> TABLE_READS = Set.of("DescribeTable", "Scan", "BatchGetItem");
-    private static final int SCAN_PAGE_ITEMS = 40;
-    private static final int SCAN_DELAY_MAX_MILLIS = 400;
+    private static final int SCAN_PAGE_ITEMS = 60;
+    private static final int SCAN_DELAY_MAX_MILLIS = 200;
     private static final int PAGES_BEFORE_HOLD = 3;
 
     private final LoopbackServer server;
@@ -34,8 +34,8 @@ final class DynamoDbProxy implements AutoCloseable {
     private final FaultSource faults;
     private final ReshardedStream stream;
     private final AtomicInteger scanPages = new AtomicInteger();
-    private final CompletableFuture<Void> scansReleased = new CompletableFuture<>();
     private final Set<String> denied = ConcurrentHashMap.newKeySet();
+    private volatile boolean holdsScans = true;
 
     DynamoDbProxy(Upstream upstream, String streamArn, FaultSource faults) throws IOException {
         this.upstream = upstream;
@@ -53,9 +53,9 @@ final class DynamoDbProxy implements AutoCloseable {
         return stream;
     }
 
-    /** Until this is called, only the first few pages of a Scan are returned, so that the copy stays in progress. */
+    /** Until this is called, all but the first few Scans are throttled, so that the copy stays in progress. */
     void releaseScans() {
-        scansReleased.complete(null);
+        holdsScans = false;
     }
 
     /** The operations that wrote, or that were not signed with the expected key. */
@@ -96,15 +96,12 @@ final class DynamoDbProxy implements AutoCloseable {
         if (!operation.equals("Scan")) {
             return upstream.call(target, request);
         }
-        if (!faults.counts().containsKey(Fault.THROTTLED_TABLE)
-                || faults.random().nextInt(15) == 0) {
+        boolean isHeld = scanPages.incrementAndGet() > PAGES_BEFORE_HOLD && holdsScans;
+        if (isHeld || faults.random().nextInt(15) == 0) {
             faults.count(Fault.THROTTLED_TABLE);
             throw new ServiceError("ProvisionedThroughputExceededException");
         }
         ObjectNode page = upstream.call(target, request.put("Limit", SCAN_PAGE_ITEMS));
-        if (scanPages.incrementAndGet() > PAGES_BEFORE_HOLD) {
-            scansReleased.join();
-        }
         return new CompletableFuture<ObjectNode>()
                 .completeOnTimeout(page, faults.random().nextInt(SCAN_DELAY_MAX_MILLIS), TimeUnit.MILLISECONDS)
                 .join();
@@ -125,7 +122,6 @@ final class DynamoDbProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        releaseScans();
         server.close();
     }
 }

@@ -5,9 +5,10 @@ import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.migration.MigrationRun.Stream;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -58,11 +59,12 @@ class LiveMigrationTest {
     /** Runs one migration for each stream, with consecutive seeds. They share the kills and the split. */
     private static void migrate(String name, long firstSeed, List<Stream> streams) throws Exception {
         report("start");
-        List<MigrationRun> runs = new ArrayList<>();
+        List<MigrationRun> runs = new CopyOnWriteArrayList<>();
         try {
-            for (Stream stream : streams) {
-                runs.add(new MigrationRun(pools, name, firstSeed + runs.size(), stream));
-            }
+            Concurrently.forEach(
+                    IntStream.range(0, streams.size()).boxed().toList(),
+                    index -> runs.add(new MigrationRun(pools, name, firstSeed + index, streams.get(index))));
+            report("declaration");
             step("partial copy", runs, MigrationRun::awaitPartialCopy);
             pools.killLeader();
             step("first kill", runs, MigrationRun::continueCopy);

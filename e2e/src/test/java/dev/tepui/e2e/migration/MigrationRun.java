@@ -25,7 +25,7 @@ final class MigrationRun implements AutoCloseable {
         DIRECT
     }
 
-    private static final int SEGMENTS = 4;
+    private static final int SEGMENTS = 2;
     private static final int FIRST_LOST_ITEM = 10_000;
     private static final int LOST_ITEMS = 20;
 

@@ -20,7 +20,7 @@ final class ReshardedStream {
     private static final int PAGE_SHARDS = 12;
     private static final int RECORDS_PER_SHARD = 40;
     private static final int LISTING_DELAY_MAX_MILLIS = 1_200;
-    private static final long REFRESH_MILLIS = 100;
+    private static final long REFRESH_MILLIS = 200;
     private static final BigInteger FIRST_SEQUENCE = BigInteger.TEN.pow(24);
 
     /** Holds the keys whose hash is from {@code fromHash} to before {@code toHash}. */
