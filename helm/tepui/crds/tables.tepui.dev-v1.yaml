@@ -1182,7 +1182,8 @@ spec:
                       description: "Delivers to Lambda handlers that pull events through\
                         \ the Lambda Runtime API. The operator creates the Secret\
                         \ `<resource name>-<sink name>-runtime`, from which the handler's\
-                        \ container takes the variable `AWS_LAMBDA_RUNTIME_API`."
+                        \ container takes `AWS_LAMBDA_RUNTIME_API` and other variables\
+                        \ with `envFrom`."
                       properties:
                         name:
                           description: "The function name that the handler sees in\

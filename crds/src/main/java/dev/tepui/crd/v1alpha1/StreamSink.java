@@ -83,7 +83,7 @@ public record StreamSink(
 
         @JsonPropertyDescription("Delivers to Lambda handlers that pull events through the Lambda Runtime API. The"
                 + " operator creates the Secret `<resource name>-<sink name>-runtime`, from which the"
-                + " handler's container takes the variable `AWS_LAMBDA_RUNTIME_API`.")
+                + " handler's container takes `AWS_LAMBDA_RUNTIME_API` and other variables with `envFrom`.")
         SinkFunction function,
 
         @JsonPropertyDescription("Delivers to a Kafka topic.")
