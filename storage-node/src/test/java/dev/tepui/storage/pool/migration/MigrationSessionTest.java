@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.Read;
+import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.encoding.ItemCodec;
@@ -27,7 +30,9 @@ import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.simulation.delivery.LoggedGroup;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +43,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MigrationSessionTest {
 
@@ -157,6 +163,28 @@ class MigrationSessionTest {
 
         assertThat(pool.catalogue()).isSameAs(before);
         assertThat(pool.claim().checkpoint()).isEqualTo(checkpoint);
+    }
+
+    @Test
+    void shouldKeepGatesVersionsAndTheCheckpointInRaftSnapshots(@TempDir Path directory) {
+        MigrationSession session = pool.start(Primary.SOURCE, false);
+        MigrationCheckpoint checkpoint = new MigrationCheckpoint(MigrationProgress.NONE, new Bytes(new byte[] {1}));
+        pool.await(session.save(checkpoint));
+        pool.write(session, MigrationWrite.delete(item("a", "-"), 5));
+        LoggedGroup catalogue = pool.groups.group(Replica.CATALOGUE);
+        LoggedGroup group = pool.groups.group(pool.groupOf("a"));
+
+        catalogue.sendSnapshot(directory);
+        group.sendSnapshot(directory);
+
+        pool.write(session, put("a", "older", 4));
+        pool.put("a", "client");
+        group.catchUp();
+        Read item = new Read.GetItem(pool.putCommand("a", "-").write().key());
+        assertThat(group.replicas().getLast().respond(item)).isEqualTo(new ReadReply.ItemIs(null));
+        Read stored = new Read.GetMigrationCheckpoint(pool.table().number(), true);
+        assertThat(catalogue.replicas().getLast().respond(stored))
+                .isEqualTo(new ReadReply.MigrationCheckpointIs(checkpoint));
     }
 
     @Test
