@@ -150,7 +150,13 @@ class ArchitectureTest {
                 .doNotHaveSimpleName("EncryptionSettings")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("software.amazon.."));
+                .resideInAPackage("software.amazon.awssdk.."));
+        check(noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.FilterCriteria(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("software.amazon.event.."));
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage(BASE + ".api.access.sts")

@@ -93,6 +93,23 @@ final class StoredContent {
                  'streamSinks': [{'name': 'audit', 'url': 'http://%s/changes', 'batchSize': 10}]}""".formatted(receiver));
     }
 
+    /** The body of {@code PUT /v1/tables/moving}: a table whose migration and sinks wait for their Secret. */
+    static JsonObject moving(String receiver) {
+        return json("""
+                {'resource': '5b9e2c71-4d3a-4f08-b6c2-9a1e7d5f3c40',
+                 'definition': {'TableName': 'moving', 'BillingMode': 'PAY_PER_REQUEST',
+                  'AttributeDefinitions': [{'AttributeName': 'id', 'AttributeType': 'S'}],
+                  'KeySchema': [{'AttributeName': 'id', 'KeyType': 'HASH'}]},
+                 'streamSinks': [
+                  {'name': 'handler', 'function': {}, 'credentialsSecretName': 'absent', 'parallelizationFactor': 2,
+                   'functionResponseTypes': ['ReportBatchItemFailures'], 'maximumBatchingWindowInSeconds': 1},
+                  {'name': 'topic', 'kafka': {'bootstrapServers': ['%1$s'], 'topic': 't', 'format': 'Debezium'},
+                   'credentialsSecretName': 'absent', 'initialSnapshot': true}],
+                 'migration': {'source': {'tableName': 'source', 'region': 'eu-west-1', 'endpoint': 'http://%1$s',
+                   'credentialsSecretName': 'absent'}, 'copy': {'maxReadCapacityUnits': 1000, 'segments': 8},
+                  'verification': 'first', 'reverseReplication': true}}""".formatted(receiver));
+    }
+
     /** The body of {@code PUT /v1/tables/shared}: a table that is to be replicated to another region. */
     static JsonObject shared() {
         return json("""
@@ -231,6 +248,8 @@ final class StoredContent {
         Stream<Call> others = Stream.of(
                 call("ListTables", "{}"),
                 call("DescribeLimits", "{}"),
+                // The migration rejects this write.
+                call("PutItem", "{'TableName': 'moving', 'Item': {'id': {'S': 'a'}}}"),
                 call("DescribeContributorInsights", "{'TableName': 'orders'}"),
                 call("GetItem", "{'TableName': 'things', 'ConsistentRead': true, 'Key': {'id': {'B': 'AP8C'}}}"),
                 call("AnyScaleFrontendService.DescribeScalableTargets", "{'ServiceNamespace': 'dynamodb'}"),

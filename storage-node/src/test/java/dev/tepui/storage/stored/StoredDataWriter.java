@@ -124,6 +124,9 @@ final class StoredDataWriter {
         }
         client.admin("PUT", "/v1/tables/feed", StoredContent.feed(RECEIVER).encode());
         awaitActive("feed");
+        client.admin("PUT", "/v1/tables/moving", StoredContent.moving(RECEIVER).encode());
+        await().atMost(PATIENCE)
+                .until(() -> client.admin("GET", "/v1/tables/moving", "").contains("CredentialsMissing"));
         // A new table would wait for the other region, which does not exist.
         JsonObject single = StoredContent.shared();
         single.getJsonObject("definition").remove("Replicas");
@@ -234,6 +237,7 @@ final class StoredDataWriter {
                         "catalogue a",
                         "catalogue b",
                         "catalogue c",
+                        "catalogue g",
                         "catalogue j",
                         "catalogue l",
                         "catalogue m",
