@@ -24,6 +24,9 @@ final class SourceFeed implements AutoCloseable {
 
     static final long POLL_MILLIS = 100;
 
+    /** The position of a stream with many shards is too expensive to encode after every batch. */
+    private static final long POSITION_MILLIS = 500;
+
     /** DynamoDB rounds the times of records down to seconds. */
     private static final long RECORD_TIME_PRECISION_MILLIS = 1_000;
 
@@ -44,6 +47,7 @@ final class SourceFeed implements AutoCloseable {
     private long caughtUpMillis;
     private long writeReceivedMillis;
     private long reverseSeenMillis;
+    private long positionDueMillis = Long.MIN_VALUE;
 
     SourceFeed(MigrationContext context, SourceTable source, Transfer transfer, ProgressRecorder recorder) {
         this.context = context;
@@ -94,7 +98,16 @@ final class SourceFeed implements AutoCloseable {
         if (foreign.isPresent()) {
             caughtUpMillis = pending.caughtUpMillis();
             pending = null;
-            recorder.update(state -> state.withStream(follower.checkpoint(), foreign.getAsLong()));
+            recordPosition(foreign.getAsLong());
+        }
+    }
+
+    /** Foreign writes are recorded with their position, so that a replay does not count them again. */
+    private void recordPosition(long foreignWrites) {
+        long now = context.scheduler().nowMillis();
+        if (foreignWrites > 0 || now >= positionDueMillis) {
+            recorder.update(state -> state.withStream(follower.checkpoint(), foreignWrites));
+            positionDueMillis = now + POSITION_MILLIS;
         }
     }
 
