@@ -55,6 +55,7 @@ final class IdleMember {
                         new AntiEntropyMetrics(() -> catalogue),
                         new RegionCaMetrics(() -> RegionPeers.NONE, () -> 0),
                         new CertificateMetrics(() -> new TlsState(null, null, null), () -> 0),
+                        new MigrationMetrics(List::of, () -> 0),
                         new TaskMetrics(List::of))
                 .forEach(registry::register);
         ProcessMetrics.register(registry);
