@@ -18,8 +18,8 @@ import org.junit.jupiter.api.TestFactory;
 class ExamplesTest {
     private static final Path EXAMPLES = Path.of("../examples");
 
-    /** Examples of other kinds that work with our resources; they have their own tests. */
-    private static final Set<String> OTHERS = Set.of("application.yaml", "prices.yaml");
+    /** Examples of other kinds, for which this module has no schema. */
+    private static final Set<String> OTHERS = Set.of("application.yaml", "deployment.yaml", "keda.yaml", "prices.yaml");
 
     private static final Map<String, Evaluator> EVALUATORS = Map.of(
             "Table", Evaluator.of(Path.of("tables.tepui.dev-v1.yaml")),
