@@ -56,13 +56,16 @@ class ExportAndReplacedStreamTest {
 
             setStream(source, false);
             pools.awaitStatus(
-                    TABLE, "the problem", now -> now.at("/problem/reason").asText().equals("StreamDisabled"));
+                    TABLE,
+                    "the problem",
+                    now -> now.at("/problem/reason").asText().equals("StreamDisabled"));
             source.deleteItem(request -> request.tableName(TABLE).key(SourceWorkload.key(2)));
             source.putItem(request -> request.tableName(TABLE).item(SourceWorkload.item(3, 1)));
             pools.declareTarget(TABLE, migration.put("primary", "Target").toString());
             setStream(source, true);
 
-            JsonNode open = pools.awaitStatus(TABLE, "the cutover", now -> now.path("writable").asBoolean());
+            JsonNode open = pools.awaitStatus(
+                    TABLE, "the cutover", now -> now.path("writable").asBoolean());
             assertThat(open.at("/lastVerification/repaired").asInt()).isEqualTo(2);
             assertThat(MigrationPools.items(target, TABLE)).isEqualTo(MigrationPools.items(source, TABLE));
         }
@@ -90,7 +93,8 @@ class ExportAndReplacedStreamTest {
                 .exportArn();
         String manifest = MigrationPools.eventually("the export")
                 .until(
-                        () -> source.describeExport(request -> request.exportArn(arn)).exportDescription(),
+                        () -> source.describeExport(request -> request.exportArn(arn))
+                                .exportDescription(),
                         export -> export.exportStatus() == ExportStatus.COMPLETED)
                 .exportManifest();
         Files.move(bucket, directory.resolve("target/objects/" + BUCKET));

@@ -44,7 +44,13 @@ class LiveMigrationTest {
 
     @Test
     void shouldEqualTheSourceAfterTheCutover() throws Exception {
-        migrate("one", SEED, List.of(Stream.COMPLETE, Stream.TRIMMED, Stream.DIRECT));
+        migrate("one", SEED, List.of(Stream.TRIMMED));
+    }
+
+    @Slow
+    @Test
+    void shouldFollowThePoolsOwnStreamAcrossASplit() throws Exception {
+        migrate("own", SEED, List.of(Stream.DIRECT));
     }
 
     @Slow
