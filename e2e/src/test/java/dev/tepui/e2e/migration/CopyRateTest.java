@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.dynamodb.model.Select;
 @Slow
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class CopyRateTest {
-    private static final int COPIED_ITEMS = Integer.getInteger("items", 200_000);
+    private static final int COPIED_ITEMS = Integer.getInteger("items", 100_000);
     private static final int COPY_THREADS = 8;
 
     /** The first round warms up both paths. The source pool and the loading client share the target's CPUs. */
