@@ -35,6 +35,7 @@ final class Receiver implements AutoCloseable {
     private HttpServer server;
     private int repeated;
     private Throwable problem;
+    private volatile String authorization;
 
     /** Listens on a free port. */
     Receiver() {
@@ -71,6 +72,7 @@ final class Receiver implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         JsonNode events = JSON.readTree(exchange.getRequestBody());
+        authorization = exchange.getRequestHeaders().getFirst("Authorization");
         int chance = ThreadLocalRandom.current().nextInt(2 * FAILS_ONE_IN);
         if (chance != 0) {
             String type = exchange.getRequestHeaders().getFirst("Content-Type");
@@ -107,6 +109,11 @@ final class Receiver implements AutoCloseable {
         assertThat(event.path("type").asText())
                 .isEqualTo("dev.tepui.dynamodb." + (previous == 0 ? "INSERT" : "MODIFY"));
         last.put(item, n);
+    }
+
+    /** The Authorization header of the last request; null if it had none. */
+    String authorization() {
+        return authorization;
     }
 
     /** The number of distinct changes received. */
