@@ -55,7 +55,8 @@ public record MigrationProgress(
     }
 
     /** A completed verification. {@code token} is the one that requested it, or null. */
-    public record Verification(String token, long completedMillis, long itemsCompared, long differences, long repaired) {}
+    public record Verification(
+            String token, long completedMillis, long itemsCompared, long differences, long repaired) {}
 
     /** Why the migration does not advance. {@code reason} is a CamelCase word, as in a condition. */
     public record Problem(String reason, String message) {}
