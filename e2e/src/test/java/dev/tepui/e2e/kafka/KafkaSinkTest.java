@@ -185,8 +185,6 @@ class KafkaSinkTest {
                 split(0);
                 writes.awaitMore();
             }
-            awaitEqual(topic, table);
-
             pauseALeaderThatIsRetrying(table, topic);
 
             // Without producers, nothing can change the topic any more.
@@ -202,6 +200,9 @@ class KafkaSinkTest {
      * the new values, and long before its timeout.
      */
     private static void pauseALeaderThatIsRetrying(SinkTable table, CompactedView topic) {
+        // The current leader of every group then has an initialized producer.
+        IntStream.range(0, 20).forEach(i -> table.put("contested-" + i, "first"));
+        awaitEqual(topic, table);
         int paused = memberWithProducer();
         table.avoid(paused);
         broker.kill();
