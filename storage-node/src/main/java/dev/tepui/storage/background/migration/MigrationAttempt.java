@@ -32,6 +32,7 @@ final class MigrationAttempt implements AutoCloseable {
     private final MigrationContext context;
     private final MigrationSession session;
     private final ProgressRecorder recorder;
+    private final Runnable sourceCheck;
     private final SourceFeed feed;
     private final TableSweeps sweeps;
     private final Backoff following;
@@ -50,6 +51,7 @@ final class MigrationAttempt implements AutoCloseable {
         Scheduler scheduler = context.scheduler();
         recorder = new ProgressRecorder(session, scheduler);
         Transfer transfer = transfer(context, session, source);
+        sourceCheck = transfer.sourceCheck();
         feed = new SourceFeed(context, source, transfer, recorder);
         sweeps = new TableSweeps(context, transfer, recorder, log);
         following = new Backoff(scheduler::nowMillis, log);
@@ -181,6 +183,8 @@ final class MigrationAttempt implements AutoCloseable {
 
     private void tryFinishRollback(Table table) throws InterruptedException {
         if (Stages.await(session.isReverseDrained())) {
+            // A finished rollback cannot be undone, and this table is the only complete one if the source was deleted.
+            sourceCheck.run();
             recorder.update(RunnerState::afterRollback);
             recorder.save(decide(table.migration().in(Migration.Stage.INBOUND), null), null);
             Stages.await(session.finishRollback());

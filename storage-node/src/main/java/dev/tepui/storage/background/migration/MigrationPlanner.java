@@ -10,8 +10,11 @@ final class MigrationPlanner {
     /** How long the source must have had no write before the table opens. */
     static final long QUIET_MILLIS = 2_500;
 
-    /** An older observation of the stream's end does not show that the source is idle now. */
-    static final long CAUGHT_UP_AGE_MAX_MILLIS = 5_000;
+    /**
+     * A follower that has not advanced for longer does not show that the source is idle now. The age of its position is
+     * no such sign, because it grows with the number of shards.
+     */
+    static final long STALLED_MILLIS = 5_000;
 
     /** How long after a foreign write the status reports that the source is still written. */
     static final long FOREIGN_WRITE_MILLIS = 300_000;
@@ -30,8 +33,18 @@ final class MigrationPlanner {
      *
      * @param caughtUpMillis all changes before this time have been applied; 0 if unknown
      * @param writeReceivedMillis when the last write, other than an expiry, was received; 0 if none was
+     * @param advancedMillis when {@code caughtUpMillis} last increased; 0 if it never has
      */
-    record StreamStatus(long caughtUpMillis, long writeReceivedMillis) {}
+    record StreamStatus(long caughtUpMillis, long writeReceivedMillis, long advancedMillis) {
+        StreamStatus caughtUp(long upToMillis, long nowMillis) {
+            boolean hasAdvanced = caughtUpMillis != 0 && upToMillis > caughtUpMillis;
+            return new StreamStatus(upToMillis, writeReceivedMillis, hasAdvanced ? nowMillis : advancedMillis);
+        }
+
+        StreamStatus written(long nowMillis) {
+            return new StreamStatus(caughtUpMillis, nowMillis, advancedMillis);
+        }
+    }
 
     /**
      * The inputs of a decision.
@@ -108,7 +121,8 @@ final class MigrationPlanner {
     private static String verificationReason(Facts facts) {
         if (facts.state().gap()) {
             return "Changes of the source may be missing: its stream was trimmed or replaced, does not reach back to"
-                    + " the export, or had writes after a cutover. A verification compares and repairs all items.";
+                    + " the export, had an invalid record, or had writes after a cutover. A verification compares and"
+                    + " repairs all items.";
         }
         if (facts.state().unverified()) {
             boolean rolledBack = !facts.migration().cutover().equals(Migration.Cutover.NONE);
@@ -135,7 +149,7 @@ final class MigrationPlanner {
                     isWritten);
         }
         boolean isDrained = stream.caughtUpMillis() >= Math.max(facts.requestedMillis(), stream.writeReceivedMillis())
-                && now - stream.caughtUpMillis() <= CAUGHT_UP_AGE_MAX_MILLIS;
+                && now - stream.advancedMillis() <= STALLED_MILLIS;
         return new Decision(
                 isDrained ? Step.CUT_OVER : Step.NONE, Phase.DRAINING, "Reading the source's stream to its end.");
     }

@@ -15,6 +15,7 @@ import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.migration.Migrations;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -97,7 +98,16 @@ public final class MigrationWork implements AutoCloseable {
             return List.of();
         }
         MigrationSpec.Source source = table.migration().spec().source();
-        return List.of(new ReverseConsumer(table, () -> reverseClients.computeIfAbsent(source, context.sources())));
+        Migrations migrations = new Migrations(context.groups(), context.tables());
+        ReverseConsumer.Parts parts = new ReverseConsumer.Parts(
+                () -> reverseClients.computeIfAbsent(source, context.sources()),
+                () -> migrations
+                        .checkpoint(table)
+                        .thenApply(saved ->
+                                RunnerStateCodec.decode(saved.position()).sourceId()),
+                key -> migrations.item(table, key),
+                context.scheduler());
+        return List.of(new ReverseConsumer(table, parts));
     }
 
     private static boolean replicatesBack(Table table) {

@@ -26,7 +26,8 @@ final class SourceCheck {
             throw new MigrationException(
                     "SourceReplaced",
                     "The source is not the table with which the migration began: its TableId has changed. This table is"
-                            + " left as it is. Correct spec.migration.source, or delete this table and migrate again.");
+                            + " left as it is. If it has been cut over, keep spec.migration.primary at Target, or"
+                            + " set it back. Otherwise, delete this table and migrate again.");
         }
         TableDefinition definition = target.definition();
         List<SourceTable.KeyAttribute> key = definition.keySchema().stream()

@@ -44,8 +44,8 @@ final class SourceFeed implements AutoCloseable {
 
     private SourceException followerProblem;
     private boolean hasGap;
-    private long caughtUpMillis;
-    private long writeReceivedMillis;
+    private StreamStatus status = new StreamStatus(0, 0, 0);
+    private long polledMillis;
     private long reverseSeenMillis;
     private long positionDueMillis = Long.MIN_VALUE;
 
@@ -59,7 +59,7 @@ final class SourceFeed implements AutoCloseable {
 
     /** Returns null while the stream is not positioned. */
     StreamStatus status() {
-        return follower == null ? null : new StreamStatus(caughtUpMillis, writeReceivedMillis);
+        return follower == null ? null : status;
     }
 
     /** Whether changes may have been lost. The feed is then unusable. */
@@ -80,8 +80,10 @@ final class SourceFeed implements AutoCloseable {
             }
             if (pending == null) {
                 pending = follower.poll(POLL_MILLIS);
+                polledMillis = context.nowMillis();
                 followerProblem = pending.problem();
             }
+            consume(table);
         } catch (SourceException failure) {
             if (failure.kind() != SourceException.Kind.STREAM_GAP
                     || follower == null && recorder.state().gap()) {
@@ -92,11 +94,13 @@ final class SourceFeed implements AutoCloseable {
                     table.name(),
                     failure.getMessage());
             hasGap = true;
-            return;
         }
+    }
+
+    private void consume(Table table) throws InterruptedException {
         OptionalLong foreign = table.migration().stage() == Migration.Stage.INBOUND ? apply() : watch(table);
         if (foreign.isPresent()) {
-            caughtUpMillis = pending.caughtUpMillis();
+            status = status.caughtUp(pending.caughtUpMillis(), polledMillis);
             pending = null;
             recordPosition(foreign.getAsLong());
         }
@@ -135,7 +139,7 @@ final class SourceFeed implements AutoCloseable {
     private OptionalLong apply() throws InterruptedException {
         List<SourceChange> writes = writes(0);
         if (!writes.isEmpty()) {
-            writeReceivedMillis = context.nowMillis();
+            status = status.written(context.nowMillis());
             recordLast(writes);
         }
         transfer.stream().apply(pending);
@@ -147,8 +151,8 @@ final class SourceFeed implements AutoCloseable {
     private OptionalLong watch(Table table) throws InterruptedException {
         Migration migration = table.migration();
         // Until it has caught up, a resumed follower can repeat changes from before the cutover.
-        List<SourceChange> writes =
-                writes(caughtUpMillis == 0 ? migration.cutover().atMillis() - RECORD_TIME_PRECISION_MILLIS : 0);
+        List<SourceChange> writes = writes(
+                status.caughtUpMillis() == 0 ? migration.cutover().atMillis() - RECORD_TIME_PRECISION_MILLIS : 0);
         OptionalLong foreign = OptionalLong.of(writes.size());
         if (migration.reverseCapture() != null) {
             reverseSeenMillis = context.nowMillis();

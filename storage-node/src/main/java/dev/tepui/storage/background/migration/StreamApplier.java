@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.migration.source.SourceChange;
+import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.StreamFollower;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.pool.migration.MigrationWrite;
@@ -49,9 +50,9 @@ final class StreamApplier {
         return sequence.incrementAndGet();
     }
 
-    /** Applies a batch. After a failure, apply the same batch again. */
+    /** Applies a batch. After a failure other than {@code STREAM_GAP}, apply the same batch again. */
     void apply(StreamFollower.Batch batch) throws InterruptedException {
-        target.write(batch.changes().stream()
+        write(batch.changes().stream()
                 .map(change -> change.newImage() == null
                         ? MigrationWrite.delete(change.key(), nextSequence())
                         : MigrationWrite.put(change.newImage(), nextSequence()))
@@ -63,6 +64,17 @@ final class StreamApplier {
             }
         }
         advance(Math.max(batch.caughtUpMillis(), batch.progressMillis() - RECORD_TIME_MARGIN_MILLIS));
+    }
+
+    /** A record cannot be corrected, so an invalid one is a gap. The verification then reads the current item. */
+    private void write(List<MigrationWrite> writes) throws InterruptedException {
+        try {
+            target.write(writes);
+        } catch (MigrationException failure) {
+            throw failure.reason().equals(Problems.INVALID_ITEM)
+                    ? new SourceException(SourceException.Kind.STREAM_GAP, failure.getMessage())
+                    : failure;
+        }
     }
 
     Watch watch(List<Bytes> positions) {

@@ -37,8 +37,8 @@ public record Migration(
     private static final Problem HALTED = new Problem(
             "RecoveryNeedsDecision",
             "The table was restored or recovered, and may lack items of the source or have newer ones. It stays"
-                    + " read-only. Remove spec.migration to open it as it is, or change spec.migration.primary from"
-                    + " Target to Source to make it equal to the source again.");
+                    + " read-only. Remove spec.migration to open it as it is, or make it equal to the source: set"
+                    + " spec.migration.primary to Target if it is not, and then to Source.");
 
     /** The life cycle. Clients can write only in {@link #OPEN} and {@link #ENDING}. */
     public enum Stage {
@@ -97,11 +97,11 @@ public record Migration(
 
     /**
      * The gate that groups must have; null once the migration is ending. While it is {@link #recovering}, this is only
-     * for groups that have none.
+     * for groups that have none. They may have seen the end of the migration, so it agrees with no stage.
      */
     public MigrationGate gate() {
         if (recovering) {
-            return new MigrationGate(Writer.NONE, 0, versionsNumber, 0);
+            return new MigrationGate(Writer.NONE, 0, versionsNumber, Long.MAX_VALUE);
         }
         Writer writer = switch (stage) {
             case INBOUND -> Writer.MIGRATION;
@@ -156,7 +156,7 @@ public record Migration(
         boolean toSource = wanted.primary() == Primary.SOURCE;
         Stage next = switch (stage) {
             case OPEN, ROLLING_BACK -> toSource ? Stage.ROLLING_BACK : Stage.OPEN;
-            case HALTED -> toSource && spec.primary() == Primary.TARGET ? Stage.INBOUND : stage;
+            case HALTED -> toSource && spec.primary() == Primary.TARGET && !recovering ? Stage.INBOUND : stage;
             case CHECKING, INBOUND, ENDING -> stage;
         };
         return new Migration(wanted, stage, epoch, versionsNumber, since, cutover, false, recovering, settled).in(next);
@@ -209,10 +209,17 @@ public record Migration(
                 };
     }
 
-    /** Returns the migration after the inspection that follows a forced recovery. */
+    /**
+     * Returns the migration after the inspection that follows a forced recovery. A halt resets the primary, which may
+     * be older than the manifest's. Only a primary that is declared afterwards can thus begin the change to the source.
+     */
     public Migration inspected(boolean agrees) {
         Stage next = agrees ? stage : Stage.HALTED;
-        return new Migration(spec, next, epoch, versionsNumber, since, cutover, withdrawn, false, false);
+        MigrationSpec kept = agrees
+                ? spec
+                : new MigrationSpec(
+                        spec.source(), spec.copy(), spec.verification(), spec.reverseReplication(), Primary.SOURCE);
+        return new Migration(kept, next, epoch, versionsNumber, since, cutover, withdrawn, false, false);
     }
 
     /** Whether groups must be informed because the migration was {@code beforeOrNull} until now. */

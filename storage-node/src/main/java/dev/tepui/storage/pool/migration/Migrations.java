@@ -6,12 +6,14 @@ import dev.tepui.storage.model.command.MigrationCommands.MigrationAction;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -24,8 +26,8 @@ public record Migrations(Groups groups, Tables tables) {
     /** Starts a new epoch. Completes when no group accepts the writes of an earlier one. */
     public CompletionStage<MigrationSession> claim(Table table) {
         return advance(new Command.AdvanceMigration(table.number(), MigrationAction.CLAIM, 0, 0, 0))
-                .thenCompose(claimed -> checkpoint(groups, claimed, true)
-                        .thenApply(checkpoint -> new MigrationSession(this, claimed, checkpoint)));
+                .thenCompose(claimed ->
+                        checkpoint(claimed).thenApply(checkpoint -> new MigrationSession(this, claimed, checkpoint)));
     }
 
     /** Returns what the runner has last reported, from a nearby replica. */
@@ -36,6 +38,16 @@ public record Migrations(Groups groups, Tables tables) {
     /** Like {@link #progress(Table)}, for a caller that has only the groups. */
     public static CompletionStage<MigrationProgress> progress(Groups groups, Table table) {
         return checkpoint(groups, table, false).thenApply(MigrationCheckpoint::progress);
+    }
+
+    /** Reads an item of the table consistently. Completes with null if there is none. */
+    public CompletionStage<Item> item(Table table, Item key) {
+        return new MigratedItems(groups, table).get(List.of(key)).thenApply(List::getFirst);
+    }
+
+    /** Reads the runner's last checkpoint consistently. */
+    public CompletionStage<MigrationCheckpoint> checkpoint(Table table) {
+        return checkpoint(groups, table, true);
     }
 
     private static CompletionStage<MigrationCheckpoint> checkpoint(Groups groups, Table table, boolean toResume) {

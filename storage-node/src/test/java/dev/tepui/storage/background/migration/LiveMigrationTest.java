@@ -102,6 +102,7 @@ class LiveMigrationTest {
                 LiveMigrationTest::loadsAndRepairsAnExportThatIsOlderThanTheStream,
                 LiveMigrationTest::replicatesBackRollsBackAndCutsOverAgain,
                 LiveMigrationTest::reportsOnlyForeignWritesDuringReverseReplication,
+                LiveMigrationTest::doesNotRollBackToADeletedSource,
                 LiveMigrationTest::reportsUnsuitableSources);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var result : scenarios.stream().map(threads::submit).toList()) {
@@ -245,6 +246,23 @@ class LiveMigrationTest {
         JsonObject status = awaitProblem("locks", "SourceWrittenAfterCutover");
         assertThat(status.getJsonObject("problem").getString("message")).contains("writes found: 1)");
         assertThat(status.getLong("reverseLagSeconds")).isNotNull();
+    }
+
+    private static void doesNotRollBackToADeletedSource() {
+        createSource("deleted", IMAGES, 1);
+        migrate("deleted", "'primary': 'Target', 'reverseReplication': true");
+        awaitPhase("deleted", "CutOver");
+        source.deleteTable("deleted");
+        awaitProblem("deleted", "SourceNotFound");
+
+        migrate("deleted", "'primary': 'Source', 'reverseReplication': true");
+        patiently()
+                .during(Duration.ofMillis(1_500))
+                .until(() -> status("deleted").getString("phase").equals("RollingBack"));
+
+        migrate("deleted", "'primary': 'Target', 'reverseReplication': true");
+        awaitPhase("deleted", "CutOver");
+        target.put("deleted", "new", 1);
     }
 
     private static void reportsUnsuitableSources() {

@@ -77,6 +77,16 @@ final class MigrationNode implements AutoCloseable {
                         .formatted(DEFINITION.formatted(table, key, stream), migration));
     }
 
+    void deleteTable(String table) {
+        assertThat(send(
+                                HttpRequest.newBuilder(
+                                        URI.create("http://" + host + ":8020/v1/tables/" + table + "?resource=uid")),
+                                "DELETE",
+                                "")
+                        .statusCode())
+                .isBetween(200, 204);
+    }
+
     JsonObject state(String table) {
         return admin("GET", "/v1/tables/" + table, "");
     }

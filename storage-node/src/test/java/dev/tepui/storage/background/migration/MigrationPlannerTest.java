@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class MigrationPlannerTest {
     private static final long NOW = 1_000_000;
     private static final long REQUESTED = NOW - 10_000;
-    private static final StreamStatus DRAINED = new StreamStatus(NOW - 1_800, NOW - 3_000);
+    private static final StreamStatus DRAINED = new StreamStatus(NOW - 1_800, NOW - 3_000, NOW);
     private static final RunnerState COPIED =
             RunnerState.START.withCopy(new RunnerState.Copy(null, List.of(new Segment(null, 5, true))));
     private static final RunnerState VERIFIED = COPIED.verified();
@@ -77,7 +77,7 @@ class MigrationPlannerTest {
 
     @Test
     void shouldStayClosedAndReportASourceThatIsStillWritten() {
-        Decision decision = cutover(VERIFIED, new StreamStatus(NOW - 100, NOW - 2_000));
+        Decision decision = cutover(VERIFIED, new StreamStatus(NOW - 100, NOW - 2_000, NOW));
 
         assertThat(decision.step()).isEqualTo(Step.NONE);
         assertThat(decision.phase()).isEqualTo(Phase.DRAINING);
@@ -90,7 +90,7 @@ class MigrationPlannerTest {
                 migration(Primary.TARGET, null),
                 VERIFIED,
                 reported(REQUESTED - 1, null),
-                new StreamStatus(0, NOW),
+                new StreamStatus(0, NOW, NOW),
                 REQUESTED,
                 NOW));
 
@@ -101,10 +101,18 @@ class MigrationPlannerTest {
     @Test
     void shouldNotTakeSilenceForTheEndOfTheStream() {
         assertThat(List.of(
-                        new StreamStatus(0, 0),
-                        new StreamStatus(NOW - 4_000, NOW - 3_000),
-                        new StreamStatus(NOW - 6_000, 0)))
+                        new StreamStatus(0, 0, NOW),
+                        new StreamStatus(NOW - 4_000, NOW - 3_000, NOW),
+                        new StreamStatus(NOW - 8_000, 0, NOW - 6_000).caughtUp(NOW - 8_000, NOW),
+                        new StreamStatus(0, 0, 0).caughtUp(NOW - 8_000, NOW)))
                 .allMatch(stream -> cutover(VERIFIED, stream).step() == Step.NONE);
+    }
+
+    @Test
+    void shouldCutOverIfARoundOverManyShardsTakesSeconds() {
+        StreamStatus advancing = new StreamStatus(NOW - 9_100, 0, 0).caughtUp(NOW - 9_000, NOW);
+
+        assertThat(cutover(VERIFIED, advancing).step()).isEqualTo(Step.CUT_OVER);
     }
 
     @Test

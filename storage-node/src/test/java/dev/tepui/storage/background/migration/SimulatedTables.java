@@ -18,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -32,6 +33,10 @@ final class SimulatedTables implements SourceTable, Scheduler {
     final NavigableMap<Integer, Item> target = new TreeMap<>();
     final StreamApplier stream = new StreamApplier(new Target(), TestItems.KEYS);
     final AtomicLong clock = new AtomicLong(100_000);
+    volatile String sourceId = "source-id";
+
+    /** Sees each item that is written to either table through its port, and can reject it. */
+    volatile Consumer<Item> onPut = item -> {};
 
     private final Map<Integer, MigrationVersion> versions = new HashMap<>();
     private final List<SourceChange> unapplied = new ArrayList<>();
@@ -121,6 +126,7 @@ final class SimulatedTables implements SourceTable, Scheduler {
         public void write(List<MigrationWrite> writes) {
             synchronized (SimulatedTables.this) {
                 for (MigrationWrite write : writes) {
+                    onPut.accept(write.item());
                     int id = TestItems.id(write.item());
                     MigrationVersion version = new MigrationVersion(1, write.sequence());
                     if (version.replaces(versions.get(id))) {
@@ -170,12 +176,21 @@ final class SimulatedTables implements SourceTable, Scheduler {
 
     @Override
     public Description describe() {
-        throw new AssertionError("a copy and a verification only read items");
+        return new Description("arn", sourceId, List.of(new KeyAttribute("id", "N")), 0, 0, null);
     }
 
+    /** Each item is a request. */
     @Override
-    public void write(List<Item> puts, List<Item> deletedKeys) {
-        throw new AssertionError("a copy and a verification only read items");
+    public synchronized void write(List<Item> puts, List<Item> deletedKeys, Runnable beforeRequest) {
+        for (Item item : puts) {
+            beforeRequest.run();
+            onPut.accept(item);
+            source.put(TestItems.id(item), item);
+        }
+        for (Item key : deletedKeys) {
+            beforeRequest.run();
+            source.remove(TestItems.id(key));
+        }
     }
 
     @Override

@@ -347,7 +347,23 @@ class MigrationLifeCycleTest {
 
         assertThat(problem()).isEqualTo("RecoveryNeedsDecision");
         assertThatThrownBy(pool::claim).isInstanceOf(MigrationFencedException.class);
+        pool.declare(migration(Primary.SOURCE, false));
+        assertThat(problem())
+                .as("after a manifest that was newer than the catalogue")
+                .isEqualTo("RecoveryNeedsDecision");
+        pool.declare(migration(Primary.TARGET, false));
         assertThat(pool.start(Primary.SOURCE, false).checkpoint().position()).isNull();
         assertThat(isOpen()).isFalse();
+    }
+
+    @Test
+    void shouldHaltIfTheCatalogueHasLostTheEndOfTheMigration() {
+        pool.start(Primary.TARGET, false);
+        Table table = pool.table();
+        pool.apply(0, new Command.CaptureTable(table.number(), table.consumers().version() + 1, List.of(), null));
+
+        recover();
+
+        assertThat(problem()).isEqualTo("RecoveryNeedsDecision");
     }
 }

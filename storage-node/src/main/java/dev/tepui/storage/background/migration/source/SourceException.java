@@ -22,7 +22,7 @@ public final class SourceException extends OperationalException {
         STREAM_DISABLED,
         /** The stream's records have no new images. */
         STREAM_VIEW_TYPE_UNSUPPORTED,
-        /** Changes may be lost: the stream was trimmed, disabled or replaced. Follow from now, and verify. */
+        /** Changes may be lost: the stream was trimmed, disabled or replaced, or is invalid. */
         STREAM_GAP,
         /** The source returned a value that DynamoDB's data model does not allow. */
         INVALID_ITEM,

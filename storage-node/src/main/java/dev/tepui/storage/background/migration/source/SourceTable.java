@@ -55,8 +55,12 @@ public interface SourceTable extends AutoCloseable {
     /** Reads any number of distinct keys with strong consistency. Returns the items that exist, in any order. */
     Page get(List<Item> keys);
 
-    /** Puts and deletes any number of items with distinct keys. After a failure, some may have been written. */
-    void write(List<Item> puts, List<Item> deletedKeys);
+    /**
+     * Puts and deletes any number of items with distinct keys. After a failure, some may have been written.
+     *
+     * @param beforeRequest runs before every request, including retries, and throws to abort the write
+     */
+    void write(List<Item> puts, List<Item> deletedKeys, Runnable beforeRequest);
 
     /**
      * Starts to follow the table's stream. Every change is either delivered or visible to a strongly consistent read

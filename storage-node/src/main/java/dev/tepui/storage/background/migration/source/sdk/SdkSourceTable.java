@@ -153,7 +153,7 @@ public final class SdkSourceTable implements SourceTable {
     }
 
     @Override
-    public void write(List<Item> puts, List<Item> deletedKeys) {
+    public void write(List<Item> puts, List<Item> deletedKeys, Runnable beforeRequest) {
         List<WriteRequest> writes = new ArrayList<>();
         for (Item item : puts) {
             writes.add(WriteRequest.builder()
@@ -165,19 +165,18 @@ public final class SdkSourceTable implements SourceTable {
                     .deleteRequest(delete -> delete.key(SdkValues.toSdk(key.attributes())))
                     .build());
         }
-        inBatches(
-                "BatchWriteItem",
-                writes,
-                WRITES_MAX,
-                batch -> connection
-                        .table(
-                                "BatchWriteItem",
-                                client -> client.batchWriteItem(request -> request.requestItems(Map.of(name, batch))))
-                        .unprocessedItems()
-                        .values()
-                        .stream()
-                        .flatMap(List::stream)
-                        .toList());
+        inBatches("BatchWriteItem", writes, WRITES_MAX, batch -> {
+            beforeRequest.run();
+            return connection
+                    .table(
+                            "BatchWriteItem",
+                            client -> client.batchWriteItem(request -> request.requestItems(Map.of(name, batch))))
+                    .unprocessedItems()
+                    .values()
+                    .stream()
+                    .flatMap(List::stream)
+                    .toList();
+        });
     }
 
     /** Sends all requests. {@code send} returns those that the source has left unprocessed. */

@@ -192,6 +192,10 @@ final class PollingFollower implements StreamFollower {
     private void failRecords(ShardCursor cursor, SourceException failure) {
         long now = now();
         Shard shard = cursor.shard();
+        if (failure.kind() == Kind.INVALID_ITEM) {
+            // A record cannot be corrected, so a retry would never pass it.
+            throw ShardLineage.gap("shard " + shard.id() + " has an invalid record");
+        }
         boolean hasVanished = failure.kind() == Kind.NOT_FOUND && cursor.hasVanished();
         if (!hasVanished && failure.kind() != Kind.STREAM_GAP) {
             cursor.fail(failure, now);

@@ -28,6 +28,9 @@ final class ShardCursor {
     /** The time that a change may take from its acknowledgement to the stream. */
     private static final long PROPAGATION_MILLIS = 1_000;
 
+    /** A record from longer before the previous request shows that the cursor is still reading a backlog. */
+    private static final long RECENT_MILLIS = 5_000;
+
     /** Source: the API reference. */
     private static final int BUSY_LIMIT = 1_000;
 
@@ -56,6 +59,7 @@ final class ShardCursor {
     private boolean isBusy;
     private long dueMillis;
     private long requestMillis;
+    private long previousRequestMillis;
     private long iteratorMillis;
     private long emptyPages;
     private long tipMillis;
@@ -72,6 +76,7 @@ final class ShardCursor {
     }
 
     void markRequested(long nowMillis) {
+        previousRequestMillis = requestMillis == 0 ? nowMillis : requestMillis;
         requestMillis = nowMillis;
     }
 
@@ -106,10 +111,13 @@ final class ShardCursor {
         iterator = page.nextIterator();
         isBusy = isFull || page.changes().size() >= QUIET_LIMIT;
         dueMillis = isFull ? nowMillis : requestMillis + (isClosed ? CLOSED_INTERVAL_MILLIS : POLL_INTERVAL_MILLIS);
-        if (page.changes().isEmpty()) {
-            countEmptyPage();
-        } else {
+        if (!page.changes().isEmpty()) {
             deliver(page, changes);
+        }
+        if (!page.changes().stream().allMatch(this::isRecentExpiry)) {
+            emptyPages = 0;
+        } else if (!isFull) {
+            countEmptyPage();
         }
         if (iterator == null) {
             shard = shard.finished(nowMillis);
@@ -130,7 +138,11 @@ final class ShardCursor {
         }
         shard = shard.readTo(page.lastSequence(), latest);
         iteratorMillis = Math.max(iteratorMillis, latest);
-        emptyPages = 0;
+    }
+
+    /** The source's time to live never stops, so a page that has only its latest deletions counts as empty. */
+    private boolean isRecentExpiry(SourceChange change) {
+        return change.isExpiry() && change.atMillis() >= previousRequestMillis - RECENT_MILLIS;
     }
 
     private void countEmptyPage() {

@@ -102,7 +102,7 @@ class SdkSourceTableTest {
         respond("{}");
 
         SourceTable.Page page = table.scan(1, 4, null, 0);
-        table.write(page.items(), List.of());
+        table.write(page.items(), List.of(), () -> {});
 
         assertThat(page.lastKey()).isEqualTo(key(15));
         assertThat(page.capacityUnits()).isEqualTo(2.5);
@@ -135,8 +135,12 @@ class SdkSourceTableTest {
         String unprocessed = "{'UnprocessedItems':{'t':[{'DeleteRequest':{'Key':{'n':{'N':'1'}}}}]}}";
         responses.addAll(Collections.nCopies(5, new Response(200, unprocessed)));
 
-        assertThat(failure(() -> table.write(List.of(), List.of(key(1)))).kind())
+        List<Integer> sentBefore = new ArrayList<>();
+
+        assertThat(failure(() -> table.write(List.of(), List.of(key(1)), () -> sentBefore.add(requests.size())))
+                        .kind())
                 .isEqualTo(Kind.THROTTLED);
+        assertThat(sentBefore).containsExactly(0, 1, 2, 3, 4);
     }
 
     @ParameterizedTest

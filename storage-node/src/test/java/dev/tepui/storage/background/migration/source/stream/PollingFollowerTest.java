@@ -49,6 +49,52 @@ class PollingFollowerTest {
     }
 
     @Test
+    void shouldCatchUpWhileItemsExpireButNotWhileTheyAreDeleted() {
+        migration.start();
+        long from = source.nowMillis;
+        deleteFor(10_000);
+        assertThat(migration.batch.caughtUpMillis()).isLessThan(from);
+
+        source.expires = true;
+        deleteFor(10_000);
+
+        assertThat(migration.batch.caughtUpMillis()).isGreaterThan(source.nowMillis - 3_000);
+    }
+
+    private void deleteFor(long millis) {
+        long until = source.nowMillis + millis;
+        migration.stepUntil(() -> {
+            source.write(0, true);
+            return source.nowMillis >= until;
+        });
+    }
+
+    @Test
+    void shouldNotTakeABacklogOfExpiriesForTheTip() {
+        migration.start();
+        Bytes checkpoint = migration.follower.checkpoint();
+        source.expires = true;
+        for (int i = 0; i < 500; i++) {
+            source.write(0, true);
+        }
+        source.write(0, false);
+        source.nowMillis += 60_000;
+
+        migration.resume(checkpoint);
+        migration.drain();
+
+        assertThat(migration.target).isEqualTo(source.table);
+    }
+
+    @Test
+    void shouldReportAGapForAnInvalidRecord() {
+        migration.start();
+        source.failure = Kind.INVALID_ITEM;
+
+        assertGap(migration::drain, "invalid record");
+    }
+
+    @Test
     void shouldWaitForALateParent() {
         migration.start();
         source.close(0, false, 0);

@@ -46,6 +46,9 @@ final class SimulatedStream implements StreamApi {
     String status = "ENABLED";
     Kind failure;
 
+    /** Whether deletions are those of the time to live. */
+    boolean expires;
+
     /** The probability of each fault, in each request. */
     double faultRate;
 
@@ -183,17 +186,15 @@ final class SimulatedStream implements StreamApi {
         }
         boolean isEnd = shard.closedMillis != 0 && to == shard.records.size() && !hasFault();
         return new RecordPage(
-                shard.records.subList(from, to).stream()
-                        .map(SimulatedStream::change)
-                        .toList(),
+                shard.records.subList(from, to).stream().map(this::change).toList(),
                 to == from ? null : Integer.toString(to),
                 0,
                 isEnd ? null : shard.id + "/" + to + "/" + nowMillis);
     }
 
-    private static SourceChange change(Write write) {
+    private SourceChange change(Write write) {
         Item image = write.version() == 0 ? null : item(write.version());
-        return new SourceChange(item(write.key()), image, write.atMillis() / 1000 * 1000, false);
+        return new SourceChange(item(write.key()), image, write.atMillis() / 1000 * 1000, expires && image == null);
     }
 
     private static Item item(long number) {
