@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -38,7 +37,7 @@ final class TransactionalProducer implements TopicWriter {
     public SendOutcome initialize(String topic) {
         String onTimeout = brokersOrTopicUnavailable(topic);
         try {
-            producer = new KafkaProducer<>(configuration(), new ByteArraySerializer(), new ByteArraySerializer());
+            producer = BoundedProducers.create(configuration());
             producer.partitionsFor(topic);
             onTimeout = "the transaction coordinator is unavailable; check the brokers' transaction.state.log settings";
             producer.initTransactions();
@@ -90,6 +89,8 @@ final class TransactionalProducer implements TopicWriter {
         all.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, target.bootstrapServers());
         all.put(ProducerConfig.CLIENT_ID_CONFIG, settings.transactionalId());
         all.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, settings.transactionalId());
+        all.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
+        all.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         all.put(ProducerConfig.ACKS_CONFIG, "all");
         all.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
         all.put(
