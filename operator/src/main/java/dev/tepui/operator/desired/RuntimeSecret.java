@@ -35,6 +35,8 @@ public final class RuntimeSecret {
                         .build())
                 .endMetadata()
                 .addToData(TlsSecretData.encode(variables(pool, reference.functionName(), token)))
+                // A retained table keeps its sinks, and a new Table of the same name reuses their Secrets' names.
+                .addToData(TlsSecretData.encode(Map.of("table", table.getSpec().getTableName())))
                 .build();
     }
 

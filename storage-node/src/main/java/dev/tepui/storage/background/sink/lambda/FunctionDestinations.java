@@ -32,6 +32,7 @@ public record FunctionDestinations(FunctionDispatcher dispatcher, FunctionTokens
     }
 
     private final class FunctionDestination implements Destination {
+        private final String tableName;
         private final StreamSink sink;
         private final LambdaRecords records;
         private final String functionArn;
@@ -39,6 +40,7 @@ public record FunctionDestinations(FunctionDispatcher dispatcher, FunctionTokens
 
         FunctionDestination(Table table, StreamSink sink) {
             this.sink = sink;
+            tableName = table.name();
             records = new LambdaRecords(table, sink.selection().viewType(), region);
             functionArn = arn(region, ((SinkTarget.Function) sink.endpoint().target()).name());
         }
@@ -46,16 +48,21 @@ public record FunctionDestinations(FunctionDispatcher dispatcher, FunctionTokens
         @Override
         public CompletionStage<SendOutcome> send(Leadership from, List<Change> changes) {
             String secret = sink.endpoint().credentialsSecretName();
-            if (!tokens.hasToken(secret)) {
+            FunctionTokens.Grant grant = tokens.find(secret);
+            if (grant == null) {
                 return CompletableFuture.completedFuture(new SendOutcome.Waiting("the Secret " + secret
                         + " is not available yet, or has no token of at least " + FunctionTokens.LENGTH_MIN
                         + " characters"));
+            }
+            if (!grant.permits(tableName)) {
+                return CompletableFuture.completedFuture(
+                        new SendOutcome.Waiting("the Secret " + secret + " belongs to a function of another table"));
             }
             boolean reportsItemFailures = sink.retryPolicy().reportsItemFailures();
             return dispatcher
                     .queues()
                     .invoke(new Invocation(
-                            secret,
+                            grant.function(),
                             functionArn,
                             records.event(from.group(), changes),
                             sink.endpoint().timeoutSeconds() * 1_000L,

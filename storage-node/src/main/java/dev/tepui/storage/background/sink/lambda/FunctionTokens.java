@@ -28,30 +28,55 @@ public final class FunctionTokens {
         return new FunctionTokens(new SecretNames(catalogue), credentials);
     }
 
-    /** Returns the name of the Secret that holds a token, or null. The comparison takes constant time. */
+    /**
+     * The content of a function sink's Secret.
+     *
+     * @param table the only table whose changes the token may receive; empty if the Secret names none
+     */
+    record Grant(String secret, String token, String table) {
+        /** Identifies the function between members, which may hold different versions of the Secret. */
+        String function() {
+            return table.isEmpty() ? secret : secret + "/" + table;
+        }
+
+        boolean permits(String tableName) {
+            return table.isEmpty() || table.equals(tableName);
+        }
+
+        @Override
+        public String toString() {
+            return function();
+        }
+    }
+
+    /** Returns the name of a function's Secret. */
+    static String secretOf(String function) {
+        int end = function.indexOf('/');
+        return end < 0 ? function : function.substring(0, end);
+    }
+
+    /** Returns the function that a token belongs to, or null. The comparison takes constant time. */
     String authenticate(String tokenOrNull) {
         if (tokenOrNull == null) {
             return null;
         }
         byte[] presented = tokenOrNull.getBytes(StandardCharsets.UTF_8);
-        for (String function : functions.get()) {
-            String expected = tokenOf(function);
-            if (expected != null && MessageDigest.isEqual(presented, expected.getBytes(StandardCharsets.UTF_8))) {
-                return function;
+        for (String secret : functions.get()) {
+            Grant grant = find(secret);
+            if (grant != null && MessageDigest.isEqual(presented, grant.token().getBytes(StandardCharsets.UTF_8))) {
+                return grant.function();
             }
         }
         return null;
     }
 
-    /** Whether this member has a usable token for the function. */
-    boolean hasToken(String function) {
-        return tokenOf(function) != null;
-    }
-
-    private String tokenOf(String function) {
-        Map<String, String> secret = credentials.find(function);
-        String token = secret == null ? "" : secret.getOrDefault("token", "").strip();
-        return token.length() < LENGTH_MIN ? null : token;
+    /** Returns null unless this member has the Secret with a usable token. */
+    Grant find(String secret) {
+        Map<String, String> values = credentials.find(secret);
+        String token = values == null ? "" : values.getOrDefault("token", "").strip();
+        return token.length() < LENGTH_MIN
+                ? null
+                : new Grant(secret, token, values.getOrDefault("table", "").strip());
     }
 
     /** Scans the tables only when the catalogue has changed. */

@@ -199,6 +199,7 @@ final class InvocationQueues {
 
     private static SendOutcome noInstance(Invocation invocation) {
         return new Waiting("no instance of the function is connected, or all are stuck past their timeout; start or"
-                + " restart one with the environment from the Secret " + invocation.function());
+                + " restart one with the environment from the Secret "
+                + FunctionTokens.secretOf(invocation.function()));
     }
 }

@@ -159,7 +159,9 @@ public final class RuntimeApiServer extends VerticleBase {
             case RESPONSE -> new ResponseReader(request, parsed.requestId(), connection).read();
             case ERROR -> reportError(request, parsed.requestId());
             case INIT_ERROR -> {
-                LOG.warn("a function instance failed to initialize; see its log secret={}", function);
+                LOG.warn(
+                        "a function instance failed to initialize; see its log secret={}",
+                        FunctionTokens.secretOf(function));
                 request.end().onSuccess(read -> RuntimeResponses.accepted(request));
             }
             default -> RuntimeResponses.reject(request, 404, "NotFound", "The Runtime API has no such operation.");
