@@ -3441,6 +3441,12 @@ spec:
                         \ Refreshed periodically."
                       format: "int64"
                       type: "integer"
+                    secretNames:
+                      description: "The Secrets that the sink uses. Absent if it uses\
+                        \ none."
+                      items:
+                        type: "string"
+                      type: "array"
                     snapshot:
                       description: "The progress of the initial snapshot. Absent for\
                         \ a sink without one."

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
+import java.util.List;
 
 /** Observed state of a stream sink. */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -23,9 +24,12 @@ public record StreamSinkStatus(
         String lastFailure,
 
         @JsonPropertyDescription("The progress of the initial snapshot. Absent for a sink without one.")
-        SinkSnapshotStatus snapshot) {
-    /** The state of a sink without an initial snapshot. */
+        SinkSnapshotStatus snapshot,
+
+        @JsonPropertyDescription("The Secrets that the sink uses. Absent if it uses none.")
+        List<String> secretNames) {
+    /** The state of a sink without an initial snapshot or Secrets. */
     public StreamSinkStatus(String name, String status, Long oldestSeconds, String lastFailure) {
-        this(name, status, oldestSeconds, lastFailure, null);
+        this(name, status, oldestSeconds, lastFailure, null, null);
     }
 }

@@ -86,8 +86,10 @@ public record CredentialsPlan(Optional<String> file, List<SecretProblem> problem
 
     /** Returns the problems of the Secrets that one Table references. */
     public static List<SecretProblem> problemsOf(Table table, ObservedCredentials observed) {
-        Set<String> names =
-                SecretReference.of(table).stream().map(SecretReference::secret).collect(Collectors.toSet());
+        // The status lags behind the spec, so it would report a Secret that was deleted together with its sink.
+        List<SecretReference> references =
+                table.getSpec().getStreamSinks() == null ? SecretReference.of(table) : SecretReference.inSpec(table);
+        Set<String> names = references.stream().map(SecretReference::secret).collect(Collectors.toSet());
         return of(observed).problems().stream()
                 .filter(problem -> names.contains(problem.secret()))
                 .toList();

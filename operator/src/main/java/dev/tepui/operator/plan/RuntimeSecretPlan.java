@@ -34,7 +34,7 @@ public record RuntimeSecretPlan(List<Secret> write, List<Secret> delete) {
             if (Annotations.isPaused(table) || table.getMetadata().getDeletionTimestamp() != null) {
                 continue;
             }
-            List<SecretReference> references = SecretReference.of(table);
+            List<SecretReference> references = SecretReference.inSpec(table);
             for (SecretReference reference : references) {
                 change(table, reference, observed.secrets().get(reference.secret()), newToken)
                         .ifPresent(secret -> write.putIfAbsent(reference.secret(), secret));

@@ -120,6 +120,13 @@ public sealed interface TablePlan {
             return awaitUpgrade(
                     observed, "streamSinks with " + String.join(", ", SupportedSinks.unsupportedSettings(observed)));
         }
+        List<String> withoutSecret = SupportedSinks.withUnusableRuntimeSecret(observed);
+        if (!withoutSecret.isEmpty()) {
+            return new Wait(
+                    ConditionReason.SECRET_UNUSABLE,
+                    "The table is created when the Secret of its sink " + String.join(", ", withoutSecret)
+                            + " is usable; see the condition CredentialsInvalid.");
+        }
         if (awaitsMigrationSupport(observed)) {
             return awaitUpgrade(observed, "migration");
         }

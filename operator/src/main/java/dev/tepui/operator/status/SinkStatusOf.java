@@ -8,8 +8,10 @@ import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.plan.SupportedSinks;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes the status of a table's stream sinks from the pool's report. */
 final class SinkStatusOf {
@@ -19,9 +21,23 @@ final class SinkStatusOf {
     static List<StreamSinkStatus> entries(TableState state) {
         List<StreamSinkStatus> entries = state.streamSinks().stream()
                 .map(sink -> new StreamSinkStatus(
-                        sink.name(), sink.status(), sink.oldestSeconds(), sink.lastFailure(), sink.snapshot()))
+                        sink.name(),
+                        sink.status(),
+                        sink.oldestSeconds(),
+                        sink.lastFailure(),
+                        sink.snapshot(),
+                        secretNames(sink)))
                 .toList();
         return entries.isEmpty() ? null : entries;
+    }
+
+    private static List<String> secretNames(TableState.Sink sink) {
+        List<String> names = Stream.of("credentialsSecretName", "deadLetterCredentialsSecretName")
+                .map(field -> sink.definition().path(field).textValue())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        return names.isEmpty() ? null : names;
     }
 
     /** Reports sinks that wait for an upgrade of the pool; empty if there are none. */

@@ -3,6 +3,7 @@ package dev.tepui.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.certificate.TlsSecretData;
 import dev.tepui.operator.observe.ObservedCredentials;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -110,6 +111,7 @@ class CredentialsPlanTest {
         assertThat(generated.hasOwnerReferenceFor(orders)).isTrue();
         assertThat(TlsSecretData.in(generated))
                 .containsEntry("token", FIRST)
+                .containsEntry("table", "orders")
                 .containsEntry("AWS_LAMBDA_RUNTIME_API", "default-lambda.shop.svc/" + FIRST + ":80")
                 .containsEntry("AWS_LAMBDA_FUNCTION_NAME", "mail");
         assertThat(runtime(orders, generated)).isEqualTo(new RuntimeSecretPlan(List.of(), List.of()));
@@ -141,6 +143,22 @@ class CredentialsPlanTest {
         assertThat(Stream.of(paused, table("orders", "tableName: orders"), table("carts", "streamSinks: []")))
                 .allSatisfy(
                         table -> assertThat(runtime(table, generated).delete()).isEmpty());
+    }
+
+    @Test
+    void shouldKeepTheSecretsOfSinksThatOnlyThePoolHas() {
+        Secret generated = generated(table("orders", FUNCTION.replace("{}", "{name: mailer}")));
+        for (String spec : List.of("tableName: orders", sink("unapplied"))) {
+            Table orders = table("orders", spec);
+            orders.setStatus(Serialization.unmarshal(
+                    "streamSinks: [{name: a, secretNames: [hook]}, {name: mail, secretNames: [orders-mail-runtime]}]",
+                    TableStatus.class));
+            ObservedCredentials observed = observed(List.of(orders), generated, labelled("hook", "token", "t0k3n"));
+
+            assertThat(CredentialsPlan.of(observed).file().orElseThrow()).contains("t0k3n", FIRST);
+            assertThat(observed.hasFunctionSinks()).isTrue();
+            assertThat(RuntimeSecretPlan.of(observed, () -> SECOND).write()).isEmpty();
+        }
     }
 
     @Test
@@ -202,9 +220,11 @@ class CredentialsPlanTest {
     }
 
     private static Table table(String name, String spec) {
-        return Serialization.unmarshal(
+        Table table = Serialization.unmarshal(
                 "metadata: {name: %1$s, namespace: shop, uid: uid-%1$s}\nspec: {%2$s}".formatted(name, spec),
                 Table.class);
+        table.getSpec().setTableName(name);
+        return table;
     }
 
     private static Secret labelled(String name, String key, String value) {
