@@ -90,13 +90,29 @@ final class Lane {
     }
 
     private CompletionStage<Optional<Backoff>> abort(List<Change> changes, SendOutcome.Failed failure) {
-        return sink.abort(leadership, changes, failure).thenApply(outcome -> switch (outcome) {
+        return sink.abort(leadership, changes, failure)
+                .thenCompose(outcome -> outcome instanceof SendOutcome.Rejected && changes.size() > 1
+                        ? abortInHalves(changes, failure)
+                        : CompletableFuture.completedFuture(aborted(changes, failure, outcome)));
+    }
+
+    /** The batch may be too large for the dead-letter target. */
+    private CompletionStage<Optional<Backoff>> abortInHalves(List<Change> changes, SendOutcome.Failed failure) {
+        int half = changes.size() / 2;
+        return abort(changes.subList(0, half), failure)
+                .thenCompose(backoff -> backoff.isPresent()
+                        ? CompletableFuture.completedFuture(backoff)
+                        : abort(changes.subList(half, changes.size()), failure));
+    }
+
+    private Optional<Backoff> aborted(List<Change> changes, SendOutcome.Failed failure, SendOutcome outcome) {
+        return switch (outcome) {
             case SendOutcome.Accepted accepted -> pass(changes);
             case SendOutcome.Waiting(String reason) -> deadLetterFailed(failure, reason);
             case SendOutcome.FailedAt at ->
                 deadLetterFailed(failure, at.failure().reason());
             case SendOutcome.Failed failed -> deadLetterFailed(failure, failed.reason());
-        });
+        };
     }
 
     private Optional<Backoff> deadLetterFailed(SendOutcome.Failed original, String reason) {

@@ -33,6 +33,9 @@ final class FlakyReceiver implements Poster {
     /** URLs that respond only with 503. */
     final Set<String> down = new HashSet<>();
 
+    /** Requests with more events are rejected as too large. */
+    int eventsMax = Integer.MAX_VALUE;
+
     private int failed;
 
     FlakyReceiver(VirtualTime time, RandomGenerator random) {
@@ -92,6 +95,9 @@ final class FlakyReceiver implements Poster {
 
     private Response take(Post post) {
         List<Arrival> events = events(post).stream().map(FlakyReceiver::arrival).toList();
+        if (events.size() > eventsMax) {
+            return new Response(413, null);
+        }
         if (events.stream().anyMatch(event -> event.poison() && !event.deadLetter())) {
             return new Response(422, null);
         }
