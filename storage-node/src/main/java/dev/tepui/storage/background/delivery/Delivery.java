@@ -272,6 +272,10 @@ final class Delivery {
     }
 
     private CompletionStage<Boolean> backfill(ReadReply.ChangesAre page, Progress progress) {
+        if (progress.recordedAt().isAfter(page.upTo())) {
+            // Items were recorded during the read. They must be delivered before the next ones are recorded.
+            return CompletableFuture.completedFuture(true);
+        }
         return backfill.recordAfter(progress.recorded()).thenCompose(recorded -> {
             unsaved = true;
             // A table that a restore in place has sealed cannot be read, but its position must still be saved.
