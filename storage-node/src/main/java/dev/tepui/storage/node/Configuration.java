@@ -139,7 +139,7 @@ public record Configuration(
                 read.port("TEPUI_PORT_API", 8000),
                 read.port("TEPUI_PORT_RAFT", 8010),
                 read.port("TEPUI_PORT_ADMIN", 8020),
-                (int) read.number("TEPUI_PORT_LAMBDA", 0, 0, 65_535));
+                (int) read.number("TEPUI_PORT_LAMBDA", defaultLambdaPort(read, address), 0, 65_535));
         MemberList members = read.members("TEPUI_MEMBERS", zone + "/" + host, ports.raft());
         Member self = members == null ? null : members.byHost(host).orElse(null);
         if (members != null && self == null) {
@@ -200,6 +200,11 @@ public record Configuration(
      */
     String listenAddress() {
         return isStandalone() || isLoopback(address) ? address : "0.0.0.0";
+    }
+
+    /** An upgraded operator does not restart the members to add the variable, so its pods must listen without it. */
+    private static int defaultLambdaPort(Reader read, String address) {
+        return "operator".equals(read.text("TEPUI_FORM", null)) && !isLoopback(address) ? 8040 : 0;
     }
 
     /** The default lets the operator deliver the file in a Secret that the pods of every release already mount. */

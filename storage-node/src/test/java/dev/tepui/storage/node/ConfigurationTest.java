@@ -63,6 +63,7 @@ class ConfigurationTest {
 
         assertThat(configuration.self().address()).isEqualTo("shop-b-0.shop-members.ns.svc:8010");
         assertThat(configuration.address()).isEqualTo("10.0.0.7");
+        assertThat(configuration.ports().lambda()).isEqualTo(8040);
         assertThat(configuration.dataDirectory()).isEqualTo(Path.of("/data"));
         assertThat(configuration.adminTokenFile()).isEqualTo(Path.of("/token"));
         assertThat(configuration.provisioningUrl().getHost()).isEqualTo("operator");
