@@ -346,7 +346,7 @@ reasons:
     Table: Ready=False, Stalled=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: >-
       To open the table as it is, remove `spec.migration`. To make it equal to the source, set `spec.migration.primary`
-      to `Source`.
+      to `Target` if it is not, and then to `Source`.
     see: migration.md#troubleshooting
   ReplicaRefused:
     Table: ReplicasSynced=False
