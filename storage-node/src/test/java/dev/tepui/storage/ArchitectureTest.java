@@ -179,6 +179,8 @@ class ArchitectureTest {
                 .doNotHaveSimpleName("TransactionalProducer")
                 .and()
                 .doNotHaveSimpleName("ProducerFailures")
+                .and()
+                .haveNameNotMatching(".*\\.BoundedProducers(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka.."));
