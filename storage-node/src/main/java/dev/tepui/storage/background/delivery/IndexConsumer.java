@@ -76,7 +76,7 @@ public record IndexConsumer(
     public CompletionStage<Position> deliver(ChangeBatch batch) {
         GroupLayout layout = groups.layout();
         List<CompletableFuture<Boolean>> reported = new ArrayList<>();
-        Entries changed = entryChanges(layout, batch.changes());
+        Entries changed = entryChanges(layout, batch.withoutLaterBackfill());
         changed.byGroup()
                 .forEach((target, entries) -> reported.add(groups.write(
                                 target, new Command.ChangeIndex(schema.number(), batch.group(), batch.upTo(), entries))

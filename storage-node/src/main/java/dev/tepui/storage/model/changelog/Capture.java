@@ -9,6 +9,9 @@ package dev.tepui.storage.model.changelog;
  * @param progress the consumer's progress; null for consumers that pull changes and track their own positions
  */
 public record Capture(String name, Images images, Position from, Position to, Progress progress) {
+    /** The prefix of the names of all sinks' captures. */
+    public static final String SINK_PREFIX = "sink ";
+
     /** How a consumer gets the changes. */
     public enum Use {
         /** The consumer pulls changes at any time, and may miss those already trimmed. */
@@ -49,6 +52,14 @@ public record Capture(String name, Images images, Position from, Position to, Pr
     /** Whether the capture is open and the group tracks its consumer's progress. */
     public boolean isDelivered() {
         return isOpen() && progress != null;
+    }
+
+    /**
+     * Whether existing items are recorded with their images. Records without them would be sent to other regions, so a
+     * sink's snapshot has images even if its view type does not. Sinks have snapshots from pool version 12.
+     */
+    public boolean backfillsImages() {
+        return images.newItem() || name.startsWith(SINK_PREFIX);
     }
 
     Capture with(Images changed) {

@@ -84,7 +84,7 @@ public record Change(
 
     /**
      * Whether the change must be sent to other regions. That excludes changes received from them, and backfill records
-     * with an item, which are meant for an index.
+     * with an item, which are meant for an index or a sink.
      */
     public boolean concernsOtherRegions() {
         return cause != Cause.REPLICATION && (cause != Cause.BACKFILL || newItem == null);

@@ -44,7 +44,7 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
 
     /** Returns the name under which groups retain changes for a sink. */
     public static String captureOf(TableSink sink) {
-        return "sink " + sink.since() + " " + sink.name();
+        return Capture.SINK_PREFIX + sink.since() + " " + sink.name();
     }
 
     /** Returns the name under which groups retain changes for an archive. */

@@ -68,6 +68,22 @@ class IndexConsumerTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldIgnoreItemsThatWereRecordedForAnotherConsumer() {
+        Change own = inserted(1, Change.Cause.BACKFILL);
+        Change written = inserted(3, Change.Cause.CLIENT);
+        List<Change> log = List.of(own, inserted(2, Change.Cause.BACKFILL), written);
+
+        ChangeBatch batch = new ChangeBatch(1, log, Position.endOf(3), 0, null, Position.endOf(1));
+
+        assertThat(batch.withoutLaterBackfill()).containsExactly(own, written);
+    }
+
+    private static Change inserted(long index, Change.Cause cause) {
+        Bytes key = new Bytes(new byte[1]);
+        return new Change(new Position(index, 0), 0, Change.Kind.INSERT, cause, 0, key, null, key);
+    }
+
     /** The old and new positions may be in different groups. */
     @Test
     void shouldMoveAnEntryWhenItsKeyChanges() {

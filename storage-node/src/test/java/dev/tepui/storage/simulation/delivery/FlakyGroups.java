@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,6 +24,9 @@ import java.util.random.RandomGenerator;
  * after its caller has timed out, or submitted twice with the same ID. An eventually consistent read may be stale.
  */
 public final class FlakyGroups implements Groups {
+    /** Replaces a group's reply, to simulate a command that is applied during the read. */
+    public BiFunction<Integer, ReadReply, ReadReply> afterRead = (group, reply) -> reply;
+
     /** Notified when a group has recorded new changes. */
     public interface Listener {
         /** Called with the group and the table number. */
@@ -203,8 +207,9 @@ public final class FlakyGroups implements Groups {
             time.schedule(() -> reply.completeExceptionally(new UnavailableException("refused")), random.nextInt(20));
         } else {
             time.schedule(
-                    () -> reply.complete(
-                            late ? group(group).respondLate(read) : group(group).respond(read)),
+                    () -> reply.complete(afterRead.apply(
+                            group,
+                            late ? group(group).respondLate(read) : group(group).respond(read))),
                     random.nextInt(5));
         }
         return reply;

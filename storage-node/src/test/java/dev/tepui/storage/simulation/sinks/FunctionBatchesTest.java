@@ -3,9 +3,14 @@ package dev.tepui.storage.simulation.sinks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.sink.lambda.LambdaRecords;
+import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Change;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.Read;
+import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.ItemCodec;
+import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSink.RetryPolicy;
@@ -48,6 +53,60 @@ class FunctionBatchesTest {
 
         assertThat(batches()).containsExactly("abXc", "abXc");
         assertThat(deadLetters()).isEqualTo("abXc");
+    }
+
+    @Test
+    void shouldBisectDeadLettersThatAreTooLarge() {
+        start(sink.retrying(new RetryPolicy(0, StreamSink.UNLIMITED)));
+        world.receiver.eventsMax = 2;
+
+        putAndWait("abXcd", 10_000);
+
+        assertThat(batches()).containsExactly("abXcd");
+        assertThat(deadLetters()).isEqualTo("abXcd");
+    }
+
+    @Test
+    void shouldNotSendASnapshotOfKeysToOtherRegions() {
+        world.declare();
+        put("p", 'a');
+
+        start(sink.viewing(ViewType.KEYS_ONLY).starting(Start.SNAPSHOT));
+
+        assertThat(world.functions.invocations(SINK))
+                .flatExtracting(Invocation::changes)
+                .hasSize(1)
+                .noneMatch(Change::concernsOtherRegions);
+    }
+
+    @Test
+    void shouldSendItemsThatAFormerLeaderRecordsDuringARead() {
+        world.declare();
+        putAndWait("ab", 0);
+        int table = world.table().number();
+        KeyCodec.Key first = KeyCodec.of(world.table())
+                .encode(Map.of("pk", new AttributeValue.S("p"), "sk", new AttributeValue.S("a")));
+        world.groups.afterRead = (number, reply) -> {
+            if (number != world.groups.groupOf(first.hash())
+                    || !(reply instanceof ReadReply.ChangesAre page)
+                    || world.table().consumers().sinks().wanted().isEmpty()) {
+                return reply;
+            }
+            Capture capture = world.capture(number, SINK);
+            if (capture == null || !capture.progress().recordedAt().equals(Position.START)) {
+                return reply;
+            }
+            LoggedGroup group = world.groups.group(number);
+            Command late = new Command.RecordItems(
+                    table, capture.name(), capture.progress().recorded(), List.of(first.position()), first.position());
+            group.apply(group.request(late, world.time.nowMillis()));
+            ReadReply.CapturesAre now = (ReadReply.CapturesAre) group.respond(new Read.GetCaptures(table));
+            return new ReadReply.ChangesAre(page.changes(), page.upTo(), now.captures(), 0);
+        };
+
+        start(sink.starting(Start.SNAPSHOT));
+
+        assertThat(batches()).containsExactly("a", "b");
     }
 
     @Test

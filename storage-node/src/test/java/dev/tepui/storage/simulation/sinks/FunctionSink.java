@@ -15,6 +15,7 @@ final class FunctionSink {
     private StreamSink.RetryPolicy retries = new StreamSink.RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED);
     private List<String> filters = List.of();
     private StreamSink.Start start = StreamSink.Start.LATEST;
+    private ViewType viewType = ViewType.NEW_AND_OLD_IMAGES;
 
     FunctionSink(String name) {
         this.name = name;
@@ -41,13 +42,18 @@ final class FunctionSink {
         return this;
     }
 
+    FunctionSink viewing(ViewType type) {
+        viewType = type;
+        return this;
+    }
+
     StreamSink build() {
         String deadLetters = retries.retryAttempts() == StreamSink.UNLIMITED ? null : "http://letters/" + name;
         return new StreamSink(
                 name,
                 new StreamSink.Endpoint(new SinkTarget.Function(name), 1, deadLetters, "token", null),
                 batchSize,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES, false, filters),
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), viewType, false, filters),
                 retries,
                 batching,
                 start);

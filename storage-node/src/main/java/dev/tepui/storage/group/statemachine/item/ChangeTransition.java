@@ -164,8 +164,7 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
                 || !command.after().equals(capture.progress().recorded())) {
             return new Reply.Done();
         }
-        recordPresent(
-                step, statistics, table, command.places(), capture.images().newItem());
+        recordPresent(step, statistics, table, command.places(), capture.backfillsImages());
         save(
                 step,
                 table,
