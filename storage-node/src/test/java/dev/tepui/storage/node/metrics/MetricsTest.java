@@ -372,6 +372,7 @@ class MetricsTest {
         countItemsOfRegions();
         watchCas();
         new TaskMetrics(List::of).register(registry);
+        new MigrationMetrics(List::of, () -> 0).register(registry);
         IdleMember.writePath().register(registry);
 
         assertThat(registry.getSampleValue(Metric.RAFT_LAG_ENTRIES.id(), new String[] {"group"}, new String[] {"3"}))
