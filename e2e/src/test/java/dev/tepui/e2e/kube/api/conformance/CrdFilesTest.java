@@ -114,7 +114,8 @@ class CrdFilesTest {
                 next.withObjectProperty("metadata").put("resourceVersion", version);
                 response = api.put(collection + "/" + name + "?fieldValidation=Strict", next);
             } else {
-                response = api.post(collection + "?fieldValidation=Strict", Files.readString(file));
+                String withoutNamespace = Files.readString(file).replaceFirst("(?m)^  namespace: .*\n", "");
+                response = api.post(collection + "?fieldValidation=Strict", withoutNamespace);
             }
         } finally {
             api.delete(collection + "/" + name);
