@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.SocketFactory;
 
 /**
  * A blocking HTTP/1.1 connection for responses with a Content-Length. An HTTP library would add its own classes to the
@@ -21,10 +22,11 @@ final class TrainingConnection implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
     private static final String LENGTH = "content-length:";
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final InputStream in;
 
-    TrainingConnection(InetSocketAddress address) throws IOException {
+    TrainingConnection(SocketFactory sockets, InetSocketAddress address) throws IOException {
+        socket = sockets.createSocket();
         socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.connect(address);
         in = new BufferedInputStream(socket.getInputStream());

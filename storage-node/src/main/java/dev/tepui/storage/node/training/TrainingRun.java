@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import javax.net.SocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,16 +41,26 @@ public final class TrainingRun {
     private final int apiPort;
     private final int raftPort;
     private final int adminPort;
+    private final int apiTlsPort;
+    private final int adminTlsPort;
+    private final SocketFactory tlsSockets;
 
-    private TrainingRun(Path directory) throws IOException {
+    private TrainingRun(Path directory) throws IOException, InterruptedException, GeneralSecurityException {
         this.directory = directory;
+        tlsSockets = TrainingCertificate.create(
+                directory.resolve("tls"),
+                ZONES.stream().map(TrainingRun::address).toList());
         InetAddress first = InetAddress.getByName(address(ZONES.getFirst()));
         try (ServerSocket api = new ServerSocket(0, 1, first);
                 ServerSocket raft = new ServerSocket(0, 1, first);
-                ServerSocket admin = new ServerSocket(0, 1, first)) {
+                ServerSocket admin = new ServerSocket(0, 1, first);
+                ServerSocket apiTls = new ServerSocket(0, 1, first);
+                ServerSocket adminTls = new ServerSocket(0, 1, first)) {
             apiPort = api.getLocalPort();
             raftPort = raft.getLocalPort();
             adminPort = admin.getLocalPort();
+            apiTlsPort = apiTls.getLocalPort();
+            adminTlsPort = adminTls.getLocalPort();
         }
     }
 
@@ -57,7 +69,11 @@ public final class TrainingRun {
         try {
             Duration duration = arguments.length > 1 ? Duration.ofSeconds(Long.parseLong(arguments[1])) : DURATION;
             new TrainingRun(Path.of(arguments[0])).run(duration);
-        } catch (IOException | InterruptedException | ExecutionException | RuntimeException failure) {
+        } catch (IOException
+                | InterruptedException
+                | ExecutionException
+                | GeneralSecurityException
+                | RuntimeException failure) {
             LOG.error("the training run failed", failure);
             Runtime.getRuntime().halt(1);
         }
@@ -113,16 +129,25 @@ public final class TrainingRun {
                 "TEPUI_PORT_API", Integer.toString(apiPort),
                 "TEPUI_PORT_RAFT", Integer.toString(raftPort),
                 "TEPUI_PORT_ADMIN", Integer.toString(adminPort)));
-        // One member skips authentication, so that the profiles cover both modes.
+        // One member has neither authentication nor TLS, so that the profiles cover both modes.
         if (!zone.equals(ZONES.getLast())) {
             environment.put(
                     "TEPUI_ACCESS_FILE", directory.resolve("access.json").toString());
+            environment.put("TEPUI_TLS_DIR", directory.resolve("tls").toString());
+            environment.put("TEPUI_MEMBER_TLS_DIR", directory.resolve("tls").toString());
+            environment.put("TEPUI_PORT_API_TLS", Integer.toString(apiTlsPort));
+            environment.put("TEPUI_PORT_ADMIN_TLS", Integer.toString(adminTlsPort));
         }
         return environment;
     }
 
-    private static void awaitSuccess(String zone, int port, String request) throws IOException {
-        try (TrainingConnection connection = new TrainingConnection(new InetSocketAddress(address(zone), port))) {
+    private TrainingConnection connect(String zone, int port) throws IOException {
+        SocketFactory sockets = port == apiTlsPort ? tlsSockets : SocketFactory.getDefault();
+        return new TrainingConnection(sockets, new InetSocketAddress(address(zone), port));
+    }
+
+    private void awaitSuccess(String zone, int port, String request) throws IOException {
+        try (TrainingConnection connection = connect(zone, port)) {
             connection.sendUntilSuccess(request);
         }
     }
@@ -133,9 +158,10 @@ public final class TrainingRun {
         int connections = ZONES.size() * CONNECTIONS_PER_MEMBER;
         List<Callable<Long>> clients = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            InetSocketAddress member = new InetSocketAddress(address(ZONES.get(i % ZONES.size())), apiPort);
+            String zone = ZONES.get(i % ZONES.size());
+            int port = zone.equals(ZONES.getFirst()) ? apiTlsPort : apiPort;
             int first = i * workload.size() / connections;
-            clients.add(() -> sendInTurn(member, workload, first, end));
+            clients.add(() -> sendInTurn(connect(zone, port), workload, first, end));
         }
         long sent = 0;
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -146,10 +172,10 @@ public final class TrainingRun {
         return sent;
     }
 
-    private static long sendInTurn(InetSocketAddress member, List<String> workload, int first, long endNanos)
+    private static long sendInTurn(TrainingConnection connection, List<String> workload, int first, long endNanos)
             throws IOException {
         int sent = 0;
-        try (TrainingConnection connection = new TrainingConnection(member)) {
+        try (connection) {
             while (System.nanoTime() - endNanos < 0) {
                 connection.sendUntilSuccess(workload.get((first + sent++) % workload.size()));
             }
