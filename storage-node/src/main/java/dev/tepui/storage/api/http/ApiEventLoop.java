@@ -93,6 +93,9 @@ final class ApiEventLoop extends ClientLoop {
                 .setAcceptBacklog(ACCEPT_BACKLOG)
                 .setMaxHeaderSize(HEADERS_MAX_BYTES)
                 .setMaxInitialLineLength(HEADERS_MAX_BYTES)
+                // Otherwise every request passes through a handler for WebSocket extensions.
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false)
                 // Protocol detection would hide a connection from the idle reaper until it has sent enough bytes.
                 .setHttp2ClearTextEnabled(false);
     }
