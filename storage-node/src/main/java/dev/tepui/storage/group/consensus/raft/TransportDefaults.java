@@ -20,6 +20,8 @@ final class TransportDefaults {
         // The library's own logging setup does not support this Logback version. With it disabled, the library uses
         // ours.
         setDefault("sofa.middleware.log.disable", "true");
+        // Otherwise the library reports that setting on standard output at every start.
+        setDefault("sofa.middleware.log.internal.level", "ERROR");
         ProtobufMsgFactory.load();
         // The serializer is looked up by class for outbound messages, and by wire name for inbound ones.
         CustomSerializerManager.registerCustomSerializer(Envelope.class.getName(), Envelope.SERIALIZER);
