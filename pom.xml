@@ -139,13 +139,15 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <argLine>${test.jvm.options} @{coverage.agent} ${argLine}</argLine>
+            <!-- Huge pages make the tests cheaper, as they do a storage node (storage-node/jvm.options). -->
+            <argLine>-XX:+UseTransparentHugePages -Xlog:pagesize=error ${test.jvm.options} @{coverage.agent} ${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- A forked test JVM that hangs must not hang CI. -->
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
             <environmentVariables>
               <!-- Allows any character in file names, as in the images. -->
               <LC_ALL>C.UTF-8</LC_ALL>
+              <GLIBC_TUNABLES>glibc.malloc.hugetlb=1</GLIBC_TUNABLES>
             </environmentVariables>
           </configuration>
         </plugin>
