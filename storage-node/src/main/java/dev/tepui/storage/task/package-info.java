@@ -1,2 +1,2 @@
-/** Health and failure reporting of the node's background tasks. */
+/** Health, failure reporting and blocking waits of the node's background tasks. */
 package dev.tepui.storage.task;

@@ -1,11 +1,11 @@
 package dev.tepui.storage.background.archiving;
 
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Stages;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -47,15 +47,10 @@ public final class PooledArchiveThreads implements ArchiveThreads {
     @Override
     public <T> T await(CompletionStage<T> stage) {
         try {
-            return stage.toCompletableFuture().get();
+            return Stages.await(stage);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new OperationalException("the member is shutting down", stopping);
-        } catch (ExecutionException failure) {
-            if (failure.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw new IllegalStateException(failure.getCause());
         }
     }
 

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -13,6 +13,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.migration.MigrationFencedException;
 import dev.tepui.storage.pool.migration.MigrationSession;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Stages;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.migration.MigrationFencedException;
 import dev.tepui.storage.pool.migration.MigrationSession;
 import dev.tepui.storage.pool.migration.Migrations;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.TaskFailureLog;
 
 /** Claims one migration and runs it on a virtual thread, again and again, until it is closed. Thread-safe. */

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.changelog.Progress;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -16,6 +16,7 @@ import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

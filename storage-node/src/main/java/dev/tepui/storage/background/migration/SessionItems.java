@@ -6,6 +6,7 @@ import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.pool.migration.MigrationSession;
 import dev.tepui.storage.pool.migration.MigrationWrite;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -14,6 +14,7 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

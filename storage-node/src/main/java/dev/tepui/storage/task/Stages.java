@@ -1,14 +1,14 @@
-package dev.tepui.storage.background.migration;
+package dev.tepui.storage.task;
 
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
-/** Waits for the pool's asynchronous operations on a migration's virtual threads. */
-final class Stages {
+/** Waits for asynchronous operations on threads that may block. */
+public final class Stages {
     private Stages() {}
 
     /** Returns the result of a stage, or throws its failure unwrapped. */
-    static <T> T await(CompletionStage<T> stage) throws InterruptedException {
+    public static <T> T await(CompletionStage<T> stage) throws InterruptedException {
         try {
             return stage.toCompletableFuture().get();
         } catch (ExecutionException failure) {
