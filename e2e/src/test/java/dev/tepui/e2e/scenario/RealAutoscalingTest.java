@@ -28,6 +28,9 @@ class RealAutoscalingTest {
             String cpu = "{.status.autoscaling.signals[?(@.name==\"CPU\")]}";
             awaitStatus(cluster, pool, cpu, "\"aboveSince\"", "\"currentPercent\"", "\"scaleOutAbovePercent\":70");
             awaitStatus(cluster, pool, "{.status.zones[*].readyMembers}", "2 2 2");
+            // The volumes share the machine's disk, whose usage can be above its threshold too.
+            assertThat(cluster.run("kubectl get events --field-selector reason=ScaledOut --namespace " + namespace))
+                    .contains("of its CPU");
             ledger.stop();
             ledger.assertNothingLost();
         }
