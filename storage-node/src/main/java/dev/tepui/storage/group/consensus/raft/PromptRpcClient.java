@@ -94,7 +94,6 @@ final class PromptRpcClient implements RpcClient {
             boolean connected = false;
             try {
                 connected = attempt();
-                firstAttempt.complete(null);
                 while (!connected && !closed && System.nanoTime() - askedNanos < DEMAND_TIMEOUT.toNanos()) {
                     LockSupport.parkNanos(BETWEEN_ATTEMPTS.toNanos());
                     connected = attempt();
@@ -105,11 +104,13 @@ final class PromptRpcClient implements RpcClient {
                     throw e;
                 }
             } finally {
+                // Removed first, so that a caller whose connection has broken meanwhile gets a new attempt.
                 connecting.remove(endpoint, this);
-                firstAttempt.completeExceptionally(new RemotingException("this member is stopping"));
                 if (connected) {
+                    firstAttempt.complete(null);
                     end.complete(null);
                 } else {
+                    firstAttempt.completeExceptionally(new RemotingException("this member is stopping"));
                     end.completeExceptionally(new RemotingException("no connection to " + endpoint));
                 }
             }
