@@ -39,7 +39,8 @@ class MaintenanceTest {
         try (WatchedTable watch = new WatchedTable(cluster, "drained")) {
             watch.awaitMoreWrites();
             for (String zone : TestRepetition.isLong() ? LocalCluster.ZONES : List.of("b")) {
-                assertThat(cluster.drain(zone)).as("eviction in zone " + zone).isTrue();
+                // Like kubectl drain, retry: the disruption budget's status lags behind the readiness of the pods.
+                watch.awaitThat("the member in zone " + zone + " is evicted", () -> cluster.drain(zone));
                 watch.awaitThat("the member in zone " + zone + " is deleted", () -> cluster.membersNotReady() == 1);
                 String other =
                         LocalCluster.ZONES.get((LocalCluster.ZONES.indexOf(zone) + 1) % LocalCluster.ZONES.size());
