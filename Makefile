@@ -2,7 +2,7 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 
-.PHONY: help up down test test-unit test-integration test-e2e test-one test-nightly coverage images dist test-dist bench crds docs format clean
+.PHONY: help up serve down test test-system test-unit test-integration test-e2e test-one test-nightly coverage images dist test-dist bench crds docs format clean
 
 help: ## Print this help
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -10,11 +10,17 @@ help: ## Print this help
 up: ## Start the local cluster with an example table, in the background; REGIONS=2 starts two that share a table
 	@build/local-cluster up $(REGIONS)
 
+serve: ## Run the standalone server with an example table, in the foreground; ARGS replaces its options
+	@build/serve $(ARGS)
+
 down: ## Stop the local clusters; their data stays in .tepui
 	@build/local-cluster down
 
-test: ## Build everything and run all tests and checks
-	@build/test all
+test: ## Run the static checks and the tests that need only a JDK
+	@build/test default
+
+test-system: ## Install third-party tools and run the tests that need them, the images or root
+	@build/test system
 
 test-unit: ## Run the unit tests, without format and style checks
 	@build/test unit
@@ -35,7 +41,8 @@ coverage: ## Run the unit and integration tests, and write target/site/jacoco/in
 	@build/test coverage
 
 images: ## Build the container images: tarballs and bills of materials in images/target/images
-	@build/mvn -q -Dimages -DskipTests -pl images -am package
+	@build/mvn-with-progress target/images.log -Dquick -Dimages -Dmaven.test.skip -pl images -am package
+	@ls images/target/images/*
 
 dist: ## Build the release files in dist/; VERSION=1.2.3, REGISTRY=registry.example.com and PROJECT_URL are optional
 	@build/dist

@@ -38,6 +38,8 @@
     <argLine/>
     <!-- Test JVMs run most code only briefly, so the optimizing compiler would cost more CPU than it saves. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1</test.jvm.options>
+    <!-- The JUnit tag expression that selects the tests. build/test sets it. -->
+    <test.tags>any() | none()</test.tags>
     <!-- The coverage profile sets this to the JaCoCo agent. -->
     <coverage.agent/>
     <!-- Modules that a release leaves out of its Maven repository set this to true. -->
@@ -124,6 +126,10 @@
           <version>3.1.4</version>
         </plugin>
         <plugin>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.9.0</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.0</version>
           <configuration>
@@ -139,8 +145,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <!-- Huge pages make the tests cheaper, as they do a storage node (storage-node/jvm.options). -->
-            <argLine>-XX:+UseTransparentHugePages -Xlog:pagesize=error ${test.jvm.options} @{coverage.agent} ${argLine}</argLine>
+            <!-- The serial collector and huge pages make the tests cheaper, as they do a storage node (storage-node/jvm.options). -->
+            <argLine>-XX:+UseSerialGC -Xms512m -XX:+UseTransparentHugePages -Xlog:pagesize=error ${test.jvm.options} @{coverage.agent} ${argLine}</argLine>
+            <groups>${test.tags}</groups>
+            <enableOutErrElements>false</enableOutErrElements>
             <trimStackTrace>false</trimStackTrace>
             <!-- A forked test JVM that hangs must not hang CI. -->
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
@@ -208,76 +216,6 @@
                   <message>DynamoDB Local is not under an open-source licence. Test against dynalite or a reference implementation instead; see CONTRIBUTING.md.</message>
                 </bannedDependencies>
               </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <java>
-            <palantirJavaFormat>
-              <version>${palantir.java.format.version}</version>
-              <formatJavadoc>true</formatJavadoc>
-            </palantirJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>${format.goal}</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <version>3.6.0</version>
-        <dependencies>
-          <dependency>
-            <groupId>com.puppycrawl.tools</groupId>
-            <artifactId>checkstyle</artifactId>
-            <version>${checkstyle.version}</version>
-          </dependency>
-        </dependencies>
-        <configuration>
-          <configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
-          <includeTestSourceDirectory>true</includeTestSourceDirectory>
-          <consoleOutput>true</consoleOutput>
-          <violationSeverity>warning</violationSeverity>
-          <sourceDirectories>
-            <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
-          </sourceDirectories>
-        </configuration>
-        <executions>
-          <execution>
-            <id>style</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
-        <executions>
-          <execution>
-            <id>unused-dependencies</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>analyze-only</goal>
-            </goals>
-            <configuration>
-              <failOnWarning>true</failOnWarning>
-              <!-- A dependency used only through an API that re-exports it is reported by the other half of this check. -->
-              <ignoreNonCompile>true</ignoreNonCompile>
             </configuration>
           </execution>
         </executions>
@@ -389,6 +327,88 @@
       </build>
     </profile>
     <profile>
+      <!-- The static checks. -Dquick skips them, and does not download their tools. -->
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+            <configuration>
+              <java>
+                <palantirJavaFormat>
+                  <version>${palantir.java.format.version}</version>
+                  <formatJavadoc>true</formatJavadoc>
+                </palantirJavaFormat>
+                <removeUnusedImports/>
+              </java>
+            </configuration>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>${format.goal}</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>3.6.0</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>${checkstyle.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
+              <includeTestSourceDirectory>true</includeTestSourceDirectory>
+              <consoleOutput>true</consoleOutput>
+              <violationSeverity>warning</violationSeverity>
+              <sourceDirectories>
+                <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
+              </sourceDirectories>
+            </configuration>
+            <executions>
+              <execution>
+                <id>style</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unused-dependencies</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>analyze-only</goal>
+                </goals>
+                <configuration>
+                  <failOnWarning>true</failOnWarning>
+                  <!-- A dependency used only through an API that re-exports it is reported by the other half of this check. -->
+                  <ignoreNonCompile>true</ignoreNonCompile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Error Prone checks main sources for its error-level patterns. It needs the exports in .mvn/jvm.config. -->
       <id>error-prone</id>
       <activation>
@@ -466,20 +486,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- -Dquick skips all static checks except the compiler's. Use it during development, never in CI. -->
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <spotless.skip>true</spotless.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <mdep.analyze.skip>true</mdep.analyze.skip>
-      </properties>
     </profile>
   </profiles>
 </project>

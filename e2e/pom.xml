@@ -149,260 +149,274 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>org.luaj</groupId>
-      <artifactId>luaj-jse</artifactId>
-      <version>${luaj.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <version>${junit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-params</artifactId>
-      <version>${junit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-engine</artifactId>
-      <version>${junit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <version>${assertj.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <version>${archunit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Finds cycles among the dependencies of transactions. -->
-    <dependency>
-      <groupId>org.jgrapht</groupId>
-      <artifactId>jgrapht-core</artifactId>
-      <version>${jgrapht.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <version>${awaitility.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>dynamodb</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>dynamodb-enhanced</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>auth</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>aws-core</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>http-client-spi</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>regions</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>retries</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>retries-spi</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sdk-core</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>utils</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- The SDK needs this to authenticate with a ServiceAccount token. -->
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>sts</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>apache5-client</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.amazonaws</groupId>
-      <artifactId>dynamodb-streams-kinesis-adapter</artifactId>
-      <version>${streams.adapter.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- Only decodes Kinesis records, and pulls in the Kotlin, Scala and protobuf compilers. -->
-        <exclusion>
-          <groupId>software.amazon.glue</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <!-- The SDK's HTTP client provides a newer version. -->
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <!-- jcl-over-slf4j replaces it. -->
-        <exclusion>
-          <groupId>commons-logging</groupId>
-          <artifactId>commons-logging</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.kinesis</groupId>
-      <artifactId>amazon-kinesis-client</artifactId>
-      <version>${kcl.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.glue</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <!-- The SDK's HTTP client provides a newer version. -->
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <!-- jcl-over-slf4j replaces it. -->
-        <exclusion>
-          <groupId>commons-logging</groupId>
-          <artifactId>commons-logging</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.dax</groupId>
-      <artifactId>amazon-dax-client</artifactId>
-      <version>${dax.client.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>jcl-over-slf4j</artifactId>
-      <version>${slf4j.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>cloudwatch</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>kinesis</artifactId>
-      <version>${aws.sdk.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The Kafka broker. -->
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- jcl-over-slf4j replaces it. -->
-        <exclusion>
-          <groupId>commons-logging</groupId>
-          <artifactId>commons-logging</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.amazonaws</groupId>
-      <artifactId>aws-lambda-java-core</artifactId>
-      <version>${lambda.core.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.amazonaws</groupId>
-      <artifactId>aws-lambda-java-events</artifactId>
-      <version>${lambda.events.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.amazonaws</groupId>
-      <artifactId>aws-lambda-java-runtime-interface-client</artifactId>
-      <version>${lambda.runtime.client.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <profiles>
     <profile>
-      <!-- Builds the images first, and runs the end-to-end tests on a real Kubernetes with them. -->
-      <id>images</id>
+      <!-- A build without tests, such as that of make up, downloads none of these. -->
+      <id>tests</id>
       <activation>
         <property>
-          <name>images</name>
+          <name>!maven.test.skip</name>
         </property>
       </activation>
       <dependencies>
         <dependency>
-          <groupId>dev.tepui</groupId>
-          <artifactId>tepui-images</artifactId>
-          <version>${project.version}</version>
+          <groupId>org.luaj</groupId>
+          <artifactId>luaj-jse</artifactId>
+          <version>${luaj.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter-api</artifactId>
+          <version>${junit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter-params</artifactId>
+          <version>${junit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter-engine</artifactId>
+          <version>${junit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <version>${assertj.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit</artifactId>
+          <version>${archunit.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- Finds cycles among the dependencies of transactions. -->
+        <dependency>
+          <groupId>org.jgrapht</groupId>
+          <artifactId>jgrapht-core</artifactId>
+          <version>${jgrapht.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
+          <version>${awaitility.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>dynamodb</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>dynamodb-enhanced</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>auth</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>aws-core</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>http-client-spi</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>regions</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>retries</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>retries-spi</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>sdk-core</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>utils</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>url-connection-client</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- The SDK needs this to authenticate with a ServiceAccount token. -->
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>sts</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>dynamodb-streams-kinesis-adapter</artifactId>
+          <version>${streams.adapter.version}</version>
           <scope>test</scope>
           <exclusions>
+            <!-- Only decodes Kinesis records, and pulls in the Kotlin, Scala and protobuf compilers. -->
             <exclusion>
-              <groupId>*</groupId>
+              <groupId>software.amazon.glue</groupId>
               <artifactId>*</artifactId>
+            </exclusion>
+            <!-- The SDK's HTTP client provides a newer version. -->
+            <exclusion>
+              <groupId>io.netty</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <!-- jcl-over-slf4j replaces it. -->
+            <exclusion>
+              <groupId>commons-logging</groupId>
+              <artifactId>commons-logging</artifactId>
             </exclusion>
           </exclusions>
         </dependency>
+        <dependency>
+          <groupId>software.amazon.kinesis</groupId>
+          <artifactId>amazon-kinesis-client</artifactId>
+          <version>${kcl.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>software.amazon.glue</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <!-- The SDK's HTTP client provides a newer version. -->
+            <exclusion>
+              <groupId>io.netty</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <!-- jcl-over-slf4j replaces it. -->
+            <exclusion>
+              <groupId>commons-logging</groupId>
+              <artifactId>commons-logging</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.dax</groupId>
+          <artifactId>amazon-dax-client</artifactId>
+          <version>${dax.client.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.slf4j</groupId>
+          <artifactId>jcl-over-slf4j</artifactId>
+          <version>${slf4j.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>cloudwatch</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>kinesis</artifactId>
+          <version>${aws.sdk.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- The Kafka broker. -->
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <!-- jcl-over-slf4j replaces it. -->
+            <exclusion>
+              <groupId>commons-logging</groupId>
+              <artifactId>commons-logging</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-lambda-java-core</artifactId>
+          <version>${lambda.core.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-lambda-java-events</artifactId>
+          <version>${lambda.events.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-lambda-java-runtime-interface-client</artifactId>
+          <version>${lambda.runtime.client.version}</version>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The class path of the Kafka broker, which runs as a child process. -->
+                <id>kafka-broker</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeGroupIds>
+                    org.apache.kafka,org.scala-lang,at.yawk.lz4,ch.qos.logback,com.dynatrace.hash4j,com.fasterxml.jackson,
+                    com.github.ben-manes.caffeine,com.google.re2j,com.typesafe.scala-logging,com.yammer.metrics,
+                    commons-validator,net.sf.jopt-simple,net.sourceforge.argparse4j,org.bitbucket.b_c,org.hdrhistogram,
+                    org.apache.logging.log4j,org.pcollections,org.slf4j,org.yaml
+                  </includeGroupIds>
+                  <outputDirectory>${project.build.directory}/kafka</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 
@@ -455,7 +469,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>shared-cluster</groups>
+              <groups>shared-cluster &amp; (${test.tags})</groups>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.mode.classes.default=concurrent
@@ -468,12 +482,12 @@
           <execution>
             <!-- Runs after the local cluster has stopped, because a small machine cannot run both at once. -->
             <id>kubernetes</id>
-            <phase>integration-test</phase>
+            <phase>test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>kubernetes</groups>
+              <groups>kubernetes &amp; (${test.tags})</groups>
             </configuration>
           </execution>
         </executions>
@@ -492,23 +506,6 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The class path of the Kafka broker, which runs as a child process. -->
-            <id>kafka-broker</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeGroupIds>
-                org.apache.kafka,org.scala-lang,at.yawk.lz4,ch.qos.logback,com.dynatrace.hash4j,com.fasterxml.jackson,
-                com.github.ben-manes.caffeine,com.google.re2j,com.typesafe.scala-logging,com.yammer.metrics,
-                commons-validator,net.sf.jopt-simple,net.sourceforge.argparse4j,org.bitbucket.b_c,org.hdrhistogram,
-                org.apache.logging.log4j,org.pcollections,org.slf4j,org.yaml
-              </includeGroupIds>
-              <outputDirectory>${project.build.directory}/kafka</outputDirectory>
             </configuration>
           </execution>
         </executions>

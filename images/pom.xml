@@ -150,22 +150,13 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The tests inspect the images, so they run after packaging. -->
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The tests inspect the images. The other modules must be packaged, so run Maven's package phase. -->
             <id>images</id>
-            <phase>package</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>java</goal>
             </goals>

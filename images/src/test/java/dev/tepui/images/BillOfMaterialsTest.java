@@ -9,10 +9,12 @@ import org.cyclonedx.Version;
 import org.cyclonedx.model.Bom;
 import org.cyclonedx.model.Component;
 import org.cyclonedx.parsers.JsonParser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the images' software bills of materials (SBOM). */
+@Tag("system")
 class BillOfMaterialsTest {
 
     static List<ImageFile> images() {

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the contents of the image tarballs. */
+@Tag("system")
 class ImageFileTest {
     private static final int SET_USER_OR_GROUP = 06000;
     private static final int WORLD_WRITABLE = 0002;

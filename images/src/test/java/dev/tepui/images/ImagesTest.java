@@ -3,10 +3,12 @@ package dev.tepui.images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the image build is reproducible, apart from the training run. */
+@Tag("system")
 class ImagesTest {
 
     /** Rebuilds the image from scratch, but reuses the Java runtime and the AOT cache, which differs in every build. */

@@ -15,9 +15,11 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the operator and the storage node run with only the contents of their images. */
+@Tag("system")
 class RunningImagesTest {
     /** An otherwise unused loopback address, so that the pods' ports are free. */
     private static final String ADDRESS = "127.65.53.2";

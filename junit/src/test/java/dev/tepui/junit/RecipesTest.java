@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs copies of the projects in examples/testing. */
+@SystemTest
 class RecipesTest {
     private static final Path EXAMPLES = Path.of("../examples/testing");
     private static final String VERSION = System.getProperty("tepui.version");

@@ -5,6 +5,7 @@ import static dev.tepui.crd.chart.Chart.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.crd.SystemTest;
 import dev.tepui.crd.evaluation.Evaluator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,7 @@ class AlertsTest {
         return METRIC.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    @SystemTest
     @Test
     void shouldPassPrometheusOwnChecksAndUnitTests() throws Exception {
         Promtool.run("check", "rules", RULES.toString());

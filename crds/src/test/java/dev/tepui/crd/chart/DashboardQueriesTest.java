@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.tepui.crd.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Evaluates the dashboards' queries with promtool. The input series have only the target labels that the scrape
  * configuration in the manual adds.
  */
+@SystemTest
 class DashboardQueriesTest {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Path MANUAL = Path.of("../docs/monitoring.md");

@@ -1,6 +1,7 @@
 package dev.tepui.crd.chart;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.tepui.crd.SystemTest;
 import dev.tepui.crd.evaluation.Evaluator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the example rules that convert capacity units and bytes into costs, based on the chart's rules. */
+@SystemTest
 class PricesTest {
     static final Path PRICES = Path.of("../examples/prices.yaml");
     private static final Path UNIT_TESTS = Path.of("src/test/resources/alerts/prices_test.yaml");

@@ -170,7 +170,6 @@ public final class LocalCluster implements AutoCloseable {
         opened(new LoadBalancers(client, network));
         kubelet = opened(Kubelet.start(client, options.kubelet(), network, ZONES));
         if (options.operator()) {
-            new StorageNodeArchive(options.project()).make(options.directory().resolve("run/archive"));
             report("Starting the operator");
             operator = opened(operator(subnet.reserved(OPERATOR_HOST)));
             operator.start();

@@ -38,7 +38,7 @@ public record LocalClusterOptions(
     /** Options for tests: the whole product, on any free ports and without progress output. */
     public static LocalClusterOptions product(Path directory, ProjectFiles project) {
         List<String> jvm = new ArrayList<>(project.storageNodeOptions());
-        jvm.addAll(new StorageNodeArchive(project).options());
+        jvm.addAll(project.fastStartOptions());
         JavaProgram storageNode = new JavaProgram(jvm, project.storageNodeClassPath(), List.of(STORAGE_NODE_MAIN));
         return new LocalClusterOptions(
                 directory,

@@ -53,9 +53,17 @@ public record ProjectFiles(Path root) {
         return built(root.resolve("operator/target/quarkus-app/quarkus-run.jar"));
     }
 
-    /** JVM options of the operator, with half of the memory that the chart gives its pod. */
+    /**
+     * JVM options of the operator, with half of the memory that the chart gives its pod. The first operator of a build
+     * archives its classes when it exits, and the later ones start faster.
+     */
     public List<String> operatorOptions() {
-        return List.of("@" + built(root.resolve("operator/jvm.options")), "-Xmx256m");
+        return List.of(
+                "@" + built(root.resolve("operator/jvm.options")),
+                "-Xmx256m",
+                "-XX:+AutoCreateSharedArchive",
+                "-XX:SharedArchiveFile=" + root.resolve("operator/target/classes.jsa"),
+                "-Xlog:cds*=off");
     }
 
     /**
@@ -64,6 +72,16 @@ public record ProjectFiles(Path root) {
      */
     public List<String> storageNodeOptions() {
         return List.of("@" + built(root.resolve("storage-node/jvm.options")), "-Xmx256m");
+    }
+
+    /**
+     * Additional JVM options for storage nodes that are short-lived and start often: no optimizing compiler, and the
+     * AOT cache of {@code build/fast-start} if there is one. Benchmarks use nodes without them.
+     */
+    public List<String> fastStartOptions() {
+        Path options = root.resolve(
+                "storage-node/target/fast-start/jdk" + Runtime.version().feature() + ".options");
+        return List.of(Files.exists(options) ? "@" + options : "-XX:TieredStopAtLevel=1");
     }
 
     /** Environment of the storage node's JVM. */
@@ -128,7 +146,7 @@ public record ProjectFiles(Path root) {
 
     private static Path built(Path file) {
         if (!Files.exists(file)) {
-            throw new IllegalStateException("not built: " + file + " is missing; run mvn package");
+            throw new IllegalStateException("not built: " + file + " is missing; run make test");
         }
         return file;
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.client.DynamoDbClients;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.net.InetSocketAddress;
@@ -42,7 +41,7 @@ class BankTest {
     @BeforeAll
     static void start() {
         pool = StandalonePool.start(
-                ProjectFiles.find(), directory, 1, StorageNodeArchive.prepareOptions(ProjectFiles.find()));
+                ProjectFiles.find(), directory, 1, ProjectFiles.find().fastStartOptions());
         InetSocketAddress address = pool.addresses().getFirst();
         client = DynamoDbClients.withoutRetries(
                 URI.create("http://" + address.getHostString() + ":" + address.getPort()));

@@ -3,6 +3,7 @@ package dev.tepui.e2e.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -52,6 +53,7 @@ class BenchmarkSmokeTest {
                         "| Tepui, three members, idle: threads |");
     }
 
+    @SystemTest
     @Slow
     @Test
     void shouldMeasureEveryWorkloadOnEveryTarget() throws IOException {
@@ -63,6 +65,7 @@ class BenchmarkSmokeTest {
                         "| Tepui, three members | GetItem strong | 4 |");
     }
 
+    @SystemTest
     @Slow
     @Test
     void shouldCompareTepuiWithItsPeers() throws IOException {
@@ -98,6 +101,7 @@ class BenchmarkSmokeTest {
                         "| Tepui, three members | index of whole items, index key changes |");
     }
 
+    @SystemTest
     @Slow
     @Test
     void shouldMeasureStreamSinks() throws IOException {

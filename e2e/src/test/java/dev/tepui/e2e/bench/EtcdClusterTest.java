@@ -3,6 +3,7 @@ package dev.tepui.e2e.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.Prerequisites;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the benchmark's gRPC client against one etcd member. */
+@SystemTest
 @Timeout(120)
 class EtcdClusterTest {
     /** Enough to exceed the initial flow control windows of a connection in both directions. */

@@ -3,6 +3,7 @@ package dev.tepui.e2e.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.server.KubernetesApi;
 import dev.tepui.e2e.kube.server.KubernetesPrograms;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that every chart value can be reverted by an upgrade. Helm 4 uses server-side apply, so a field that one
  * release sets and the next omits could remain or cause the upgrade to be rejected.
  */
+@SystemTest
 @Independent
 @Timeout(300)
 class ChartUpgradeTest {

@@ -4,6 +4,7 @@ import static dev.tepui.e2e.process.Prerequisites.orSkip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.kubelet.Kubelet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the fault injection that needs privileges: network partitions, clock skew and full disks. Skipped without those
  * privileges.
  */
+@SystemTest
 @Timeout(120)
 class LocalFaultsTest {
     @RegisterExtension

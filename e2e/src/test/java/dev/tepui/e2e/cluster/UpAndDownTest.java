@@ -2,9 +2,9 @@ package dev.tepui.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -33,17 +32,6 @@ class UpAndDownTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path home;
-
-    /** The modules before this one must be packaged; a build of all modules in order has done so. */
-    @BeforeEach
-    void requireTheProduct() {
-        assumeTrue(
-                System.getenv("CI") != null
-                        || Files.isDirectory(PROJECT.root().resolve("storage-node/target/lib"))
-                                && Files.isRegularFile(
-                                        PROJECT.root().resolve("operator/target/quarkus-app/quarkus-run.jar")),
-                "the product is not packaged");
-    }
 
     @AfterEach
     void leaveNothing() throws Exception {
@@ -69,6 +57,7 @@ class UpAndDownTest {
         assertThat(family()).isEmpty();
     }
 
+    @SystemTest
     @Slow
     @Test
     void shouldReplicateWritesToTheOtherRegion() throws Exception {

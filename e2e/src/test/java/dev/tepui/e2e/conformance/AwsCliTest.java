@@ -3,6 +3,7 @@ package dev.tepui.e2e.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ManualCommands;
@@ -26,6 +27,7 @@ import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryDescrip
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /** Tests typical commands of the AWS CLI on the PATH, version 1 or 2. */
+@SystemTest
 @Conformance
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class AwsCliTest {

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.conformance;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
@@ -69,6 +70,7 @@ class DaxManualTest {
                 .shows("found {pk=AttributeValue(S=java)}");
     }
 
+    @SystemTest
     @Test
     void shouldServeTheClientForJavaScript() throws IOException {
         ExternalCommand.require("the client of DAX for JavaScript", JavaScript.isInstalled());

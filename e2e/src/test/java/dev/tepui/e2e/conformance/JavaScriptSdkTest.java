@@ -2,6 +2,7 @@ package dev.tepui.e2e.conformance;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
@@ -14,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Runs the tests in {@code src/test/javascript}, which cover the AWS SDK for JavaScript and libraries built on it. */
+@SystemTest
 @Conformance
 class JavaScriptSdkTest {
     private static final String SDK_REQUESTS = "storage-node/src/test/resources/sdk/requests.txt";

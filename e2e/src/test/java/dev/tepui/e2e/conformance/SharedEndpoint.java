@@ -1,7 +1,6 @@
 package dev.tepui.e2e.conformance;
 
 import dev.tepui.e2e.client.DynamoDbClients;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.pool.SelfSignedCertificate;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.DirectoryTree;
@@ -66,7 +65,7 @@ final class SharedEndpoint implements ParameterResolver {
                     ProjectFiles.find(),
                     directory,
                     1,
-                    StorageNodeArchive.prepareOptions(ProjectFiles.find()),
+                    ProjectFiles.find().fastStartOptions(),
                     addresses -> Map.of(
                             "TEPUI_ACCESS_FILE",
                             access.toString(),

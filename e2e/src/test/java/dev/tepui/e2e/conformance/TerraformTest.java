@@ -3,6 +3,7 @@ package dev.tepui.e2e.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.Terraform;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests auto-scaled tables that Terraform manages. {@link Terraform} describes how to install it. */
+@SystemTest
 @Slow
 @Conformance
 @Timeout(value = 15, unit = TimeUnit.MINUTES)

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests Kafka sinks with a real broker and a pool of three members. */
+@SystemTest
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KafkaSinkTest {
@@ -52,7 +53,7 @@ class KafkaSinkTest {
 
     @BeforeAll
     static void start() {
-        memberOptions = new ArrayList<>(StorageNodeArchive.prepareOptions(PROJECT));
+        memberOptions = new ArrayList<>(PROJECT.fastStartOptions());
         broker = KafkaBroker.start(PROJECT, directory.resolve("kafka"), List.of("-XX:TieredStopAtLevel=1"));
         memberOptions.add("-Xlog:class+load:file=" + directory.resolve("classes-%p.log") + ":none");
         pool = StandalonePool.start(PROJECT, directory.resolve("pool"), MEMBERS, memberOptions);

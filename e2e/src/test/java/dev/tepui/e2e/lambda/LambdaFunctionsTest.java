@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.amazonaws.services.lambda.runtime.api.client.AWSLambda;
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.Applications;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.kube.network.ServiceProxy;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.ChildProcess;
@@ -56,7 +56,7 @@ class LambdaFunctionsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        pool = StandalonePool.start(PROJECT, directory, 3, StorageNodeArchive.prepareOptions(PROJECT));
+        pool = StandalonePool.start(PROJECT, directory, 3, PROJECT.fastStartOptions());
         pool.setCredentials(Stream.of("failing", "killed", "powertools", "nodejs", "restarts")
                 .collect(Collectors.toMap(name -> name, name -> Map.of("token", TriggeredTable.tokenOf(name)))));
         service = ServiceProxy.listen(new InetSocketAddress("127.0.0.1", 0));
@@ -123,6 +123,7 @@ class LambdaFunctionsTest {
     }
 
     /** AWS's client for Node.js takes minutes to compile, so this test uses the example's minimal runtime. */
+    @SystemTest
     @Test
     void shouldResumeAtTheFailuresThatPowertoolsReports() throws IOException {
         ExternalCommand.require("Powertools for AWS Lambda", JavaScript.isInstalled());
@@ -139,6 +140,7 @@ class LambdaFunctionsTest {
     }
 
     /** Needs {@code aws-lambda-ric} on the PATH, and the permission to listen on port 80. */
+    @SystemTest
     @Slow
     @Test
     void shouldServeTheRuntimeInterfaceClientForNodeJs() throws IOException {
@@ -213,7 +215,7 @@ class LambdaFunctionsTest {
     }
 
     private static void restart(int member) {
-        pool.restart(member, PROJECT, StorageNodeArchive.prepareOptions(PROJECT));
+        pool.restart(member, PROJECT, PROJECT.fastStartOptions());
         pool.awaitReady(member);
     }
 

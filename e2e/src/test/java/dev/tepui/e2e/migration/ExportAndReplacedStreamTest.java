@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +38,7 @@ class ExportAndReplacedStreamTest {
     @Test
     void shouldApplyTheChangesSinceTheExportAndRepairThoseThatNoStreamRecorded() throws IOException {
         try (MigrationPools pools =
-                        new MigrationPools(directory, StorageNodeArchive.prepareOptions(ProjectFiles.find()));
+                        new MigrationPools(directory, ProjectFiles.find().fastStartOptions());
                 DynamoDbClient target = pools.connectToTarget()) {
             DynamoDbClient source = pools.source();
             pools.createSourceTable(TABLE);

@@ -1,7 +1,6 @@
 package dev.tepui.e2e.migration;
 
 import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.migration.MigrationRun.Stream;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ class LiveMigrationTest {
     @BeforeAll
     static void start() {
         report("repeat with -Dtepui.seed=" + SEED + "; logs are in " + directory);
-        pools = new MigrationPools(directory, StorageNodeArchive.prepareOptions(ProjectFiles.find()));
+        pools = new MigrationPools(directory, ProjectFiles.find().fastStartOptions());
     }
 
     @AfterAll

@@ -9,7 +9,9 @@ import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.controller.GarbageCollector;
 import dev.tepui.e2e.kube.controller.NamespacedObjects;
 import dev.tepui.e2e.kube.server.KubernetesApi;
+import dev.tepui.e2e.kube.server.TestApiServer;
 import dev.tepui.e2e.pool.FakePool;
+import dev.tepui.e2e.project.ProjectFiles;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -26,8 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs the packaged operator as a process against a Kubernetes API and a {@link FakePool}. It uses a real API server if
- * one is available; see {@link KubernetesApi#startReal}. Tables and pools are refreshed every second.
+ * Runs the packaged operator as a process against a Kubernetes API and a {@link FakePool}. {@link TestApiServer}
+ * selects the API server. Tables and pools are refreshed every second.
  */
 final class OperatorUnderTest implements AutoCloseable {
     static final String NAMESPACE = "shop";
@@ -52,8 +54,7 @@ final class OperatorUnderTest implements AutoCloseable {
                   keyType: HASH
             """;
 
-    private static final Path PROJECT = Path.of("..");
-    private static final Path OPERATOR = PROJECT.resolve("operator/target/quarkus-app/quarkus-run.jar");
+    private static final ProjectFiles PROJECT = ProjectFiles.find();
     private static final Path LOGS = Path.of("target", "operator-process-test");
     private static final int NETWORK_COUNT = 250;
     /**
@@ -85,10 +86,7 @@ final class OperatorUnderTest implements AutoCloseable {
 
     /** Starts the operator with {@code settings} added to its environment. */
     OperatorUnderTest(Path directory, Map<String, String> settings) throws IOException, InterruptedException {
-        assertThat(OPERATOR)
-                .as("the operator must be packaged first: mvn package")
-                .exists();
-        server = KubernetesApi.startReal(KubeApiServer.Options.inMemory().withFilter(requests));
+        server = TestApiServer.start(KubeApiServer.Options.inMemory().withFilter(requests));
         server.requireNoNodes();
         client = server.client();
         garbageCollector = server.collectsGarbage() ? Optional.empty() : Optional.of(new GarbageCollector(client));
@@ -106,7 +104,7 @@ final class OperatorUnderTest implements AutoCloseable {
 
     private void installDefinitions() throws IOException, InterruptedException {
         for (String crd : List.of("storagepools", "tables", "globaltables", "backups", "backupschedules")) {
-            String yaml = Files.readString(PROJECT.resolve("crds/" + crd + ".tepui.dev-v1.yaml"));
+            String yaml = Files.readString(PROJECT.root().resolve("crds/" + crd + ".tepui.dev-v1.yaml"));
             api.apply("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + crd + ".tepui.dev", yaml);
         }
         // A kube-apiserver serves a new kind only after a short delay.
@@ -144,18 +142,11 @@ final class OperatorUnderTest implements AutoCloseable {
     private ProcessBuilder program(Path directory, Path hosts, Map<String, String> settings) throws IOException {
         Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), server.kubeconfig());
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        ProcessBuilder builder = new ProcessBuilder(
-                java.toString(),
-                "-Xmx160m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                // The first operator of a build archives its classes when it exits, and the others start faster.
-                "-XX:+AutoCreateSharedArchive",
-                "-XX:SharedArchiveFile=" + PROJECT.resolve("operator/target/process-test.jsa"),
-                "-Xlog:disable",
-                "-Djdk.net.hosts.file=" + hosts,
-                "-jar",
-                OPERATOR.toString());
+        List<String> command = new ArrayList<>(List.of(java.toString()));
+        command.addAll(PROJECT.operatorOptions());
+        command.addAll(List.of(
+                "-Djdk.net.hosts.file=" + hosts, "-jar", PROJECT.operatorJar().toString()));
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment()
                 .putAll(Map.of(
                         "KUBECONFIG", kubeconfig.toString(),

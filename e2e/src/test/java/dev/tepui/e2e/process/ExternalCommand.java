@@ -49,8 +49,9 @@ public record ExternalCommand(String name, Map<String, String> environment, Path
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
     }
 
-    /** Skips the test if a tool is not installed. In CI, {@code make test} fails on such a skip. */
+    /** Skips the test if a tool is not installed. {@code make test-system} fails on such a skip. */
     public static void require(String what, boolean isThere) {
+        Prerequisites.requireSystemRun();
         assumeTrue(isThere, what + " is not installed");
     }
 

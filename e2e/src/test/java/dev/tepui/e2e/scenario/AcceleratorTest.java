@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.client.DaxClients;
 import dev.tepui.e2e.client.DynamoDbClients;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.history.LinearizabilityChecker;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.project.ProjectFiles;
@@ -37,7 +36,7 @@ class AcceleratorTest {
     Path directory;
 
     private final ProjectFiles project = ProjectFiles.find();
-    private final List<String> jvmOptions = StorageNodeArchive.prepareOptions(project);
+    private final List<String> jvmOptions = project.fastStartOptions();
 
     @Test
     void shouldStayConsistentWhenLeadersAreKilled() throws InterruptedException {

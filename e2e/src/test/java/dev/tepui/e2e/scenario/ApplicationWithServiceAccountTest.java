@@ -3,6 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.Applications;
 import dev.tepui.e2e.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -36,6 +37,7 @@ class ApplicationWithServiceAccountTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
+    @SystemTest
     @ClusterTest
     void shouldUseItsOwnTableAndBeDeniedOthers(TestCluster cluster) throws IOException {
         Applications.requireSdks();

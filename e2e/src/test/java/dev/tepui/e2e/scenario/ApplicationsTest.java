@@ -2,6 +2,7 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.Applications;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.application.Python;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Starts each application in examples/apps with its single command against an existing pool, and checks its output. */
+@SystemTest
 class ApplicationsTest {
     private static final Path APPLICATIONS = ProjectFiles.find().example("apps");
     /** Applications without local dependencies run here, where they can find the project's scripts. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,7 @@ class ChangesUnderFaultsTest {
         });
     }
 
+    @SystemTest
     @ClusterTest
     void shouldLoseNothingWhenTheLeadingZoneIsPartitioned(TestCluster cluster) throws InterruptedException {
         watch(cluster, "partitioned", (faults, watch) -> {
@@ -109,6 +111,7 @@ class ChangesUnderFaultsTest {
         });
     }
 
+    @SystemTest
     @ClusterTest
     void shouldLoseNothingWhenAClockJumps(TestCluster cluster) throws InterruptedException {
         watch(cluster, "clock-set", (faults, watch) -> {
@@ -143,6 +146,7 @@ class ChangesUnderFaultsTest {
         return a.minus(b).abs().compareTo(HOUR.dividedBy(2)) < 0;
     }
 
+    @SystemTest
     @Slow
     @ClusterTest
     void shouldLoseNothingWhenADiskIsFull(TestCluster cluster) throws InterruptedException {

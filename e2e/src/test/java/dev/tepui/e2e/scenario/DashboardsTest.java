@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /** Tests that every panel of the chart's dashboards shows data while a table is under load. */
+@SystemTest
 class DashboardsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration PATIENCE = Duration.ofSeconds(90);

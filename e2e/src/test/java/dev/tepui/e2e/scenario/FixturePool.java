@@ -19,22 +19,28 @@ final class FixturePool<T extends AutoCloseable> {
         this.factory = factory;
     }
 
-    /** Returns a fixture that belongs to the test until the test ends. The end of the run closes it. */
+    /**
+     * Returns a fixture that belongs to the test until the test ends. If the test does not succeed, the fixture is
+     * closed, because its state is unknown. Otherwise the next test gets it, and the end of the run closes it.
+     */
     T lease(ExtensionContext test) {
+        test.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(this, pool -> (AutoCloseable) this::closeIdle);
         T reused = idle.poll();
-        T fixture = reused == null ? create(test.getRoot()) : reused;
-        AutoCloseable release = () -> idle.push(fixture);
+        T fixture = reused == null ? factory.get() : reused;
+        AutoCloseable release = () -> {
+            if (test.getExecutionException().isPresent()) {
+                fixture.close();
+            } else {
+                idle.push(fixture);
+            }
+        };
         test.getStore(NAMESPACE).put(new Object(), release);
         return fixture;
     }
 
-    private T create(ExtensionContext run) {
-        T fixture = factory.get();
-        AutoCloseable close = () -> {
-            idle.remove(fixture);
+    private void closeIdle() throws Exception {
+        for (T fixture = idle.poll(); fixture != null; fixture = idle.poll()) {
             fixture.close();
-        };
-        run.getStore(NAMESPACE).put(new Object(), close);
-        return fixture;
+        }
     }
 }

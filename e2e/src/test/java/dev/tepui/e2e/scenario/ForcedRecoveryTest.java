@@ -1,5 +1,6 @@
 package dev.tepui.e2e.scenario;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.Terminal;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The {@link QuorumLossDrill} on the local cluster, with a pool of its own. */
+@SystemTest
 class ForcedRecoveryTest {
     @TempDir
     private Path directory;

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.scenario;
 
+import dev.tepui.e2e.SystemTest;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Marks an end-to-end test on a real Kubernetes cluster, which the test receives as a parameter. The test is skipped if
  * this machine cannot run one.
  */
+@SystemTest
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Test

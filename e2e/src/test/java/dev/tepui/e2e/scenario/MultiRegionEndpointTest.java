@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.JoinedPools;
 import dev.tepui.e2e.process.Terraform;
@@ -69,6 +70,7 @@ class MultiRegionEndpointTest {
     }
 
     /** The provider has fixed delays of several minutes in total. */
+    @SystemTest
     @Timeout(1_200)
     @Slow
     @ClusterTest

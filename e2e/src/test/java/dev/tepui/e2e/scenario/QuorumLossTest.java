@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import software.amazon.awssdk.services.dynamodb.model.InternalServerErrorExcepti
  * Tests quorum loss with two of three zones down: the pool reports it, returns no false results, and recovers as soon
  * as one zone returns.
  */
+@SystemTest
 class QuorumLossTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int ENOUGH = 200;
@@ -37,6 +39,7 @@ class QuorumLossTest {
 
     @ClusterTest
     void shouldReportQuorumLossAndRecoverWhenOneZoneReturns(TestCluster cluster) throws InterruptedException {
+        ExternalCommand.require("Prometheus", ExternalCommand.isInstalled("prometheus"));
         String name = cluster.uniqueName("quorum");
         cluster.apply(Manifests.table(name));
         cluster.awaitReady(name);
@@ -85,9 +88,6 @@ class QuorumLossTest {
     }
 
     private void assertThatAlertsReport(TestCluster cluster) {
-        if (!ExternalCommand.isInstalled("prometheus")) {
-            return;
-        }
         try (Prometheus prometheus = Prometheus.start(directory, cluster)) {
             for (String alert : ALERTS) {
                 await(alert).atMost(PATIENCE).until(() -> prometheus.isPending(alert));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.JoinedPools;
 import dev.tepui.e2e.process.Terraform;
@@ -171,6 +172,7 @@ class RegionsTest {
         assertThat(regions.awaitEqual(table)).containsOnlyKeys("b", "c");
     }
 
+    @SystemTest
     @Slow
     @ClusterTest
     void shouldApplyATableOfTwoRegionsByTerraform(TwoRegions regions, @TempDir Path directory) throws IOException {

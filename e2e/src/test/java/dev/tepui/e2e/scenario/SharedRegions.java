@@ -1,7 +1,6 @@
 package dev.tepui.e2e.scenario;
 
 import dev.tepui.e2e.client.DynamoDbClients;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.pool.JoinedPools;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -41,11 +40,10 @@ final class SharedRegions implements ParameterResolver {
         try {
             Path directory = Files.createTempDirectory("tepui-regions");
             System.out.println("end-to-end tests: data and logs of both regions are in " + directory);
-            StorageNodeArchive archive = new StorageNodeArchive(ProjectFiles.find());
-            archive.make(directory.resolve("archive"));
+            ProjectFiles project = ProjectFiles.find();
             int members = TestRepetition.isLong() ? 3 : 1;
             return new Running(new TwoRegions(
-                    JoinedPools.start(ProjectFiles.find(), directory, members, archive.options(), access(directory))));
+                    JoinedPools.start(project, directory, members, project.fastStartOptions(), access(directory))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

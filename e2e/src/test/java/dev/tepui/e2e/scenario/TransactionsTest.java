@@ -3,6 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +71,7 @@ class TransactionsTest {
         });
     }
 
+    @SystemTest
     @Slow
     @ClusterTest
     void shouldStaySerializableWhenTheLeadingZoneIsPartitioned(TestCluster cluster) throws InterruptedException {

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
-import dev.tepui.e2e.cluster.StorageNodeArchive;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.Prerequisites;
@@ -38,6 +38,7 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
  * Tests that a rolling upgrade under write load, with one member rolled back on the way, loses no data. The pool starts
  * on the released commit.
  */
+@SystemTest
 @Tag("story")
 @Timeout(360)
 class UpgradeTest {
@@ -45,9 +46,6 @@ class UpgradeTest {
     private static final String LATEST_RELEASE = "2478ad90";
     private static final String TABLE = "ledger";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-
-    /** Nodes start several times here, each with half a CPU. */
-    private static final List<String> FAST_START = List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -66,7 +64,7 @@ class UpgradeTest {
         AtomicReference<ProjectFiles> found = new AtomicReference<>();
         Prerequisites.orSkip(() -> found.set(ReleasedBinary.of(RELEASED)));
         ProjectFiles released = found.get();
-        pool = StandalonePool.start(released, directory, 3, FAST_START);
+        pool = StandalonePool.start(released, directory, 3, released.fastStartOptions());
         List<DynamoDbClient> clients = pool.addresses().stream()
                 .map(address -> DynamoDbClients.withoutRetries(uri(address)))
                 .toList();
@@ -113,7 +111,7 @@ class UpgradeTest {
     void shouldKeepBackupsAndTheControlPlaneWorkingDuringAnUpgrade() {
         AtomicReference<ProjectFiles> found = new AtomicReference<>();
         Prerequisites.orSkip(() -> found.set(ReleasedBinary.of(LATEST_RELEASE)));
-        pool = StandalonePool.start(found.get(), directory, 3, FAST_START);
+        pool = StandalonePool.start(found.get(), directory, 3, found.get().fastStartOptions());
         try (DynamoDbClient client = DynamoDbClients.of(uri(pool.addresses().get(LEADER)))) {
             await().atMost(PATIENCE).until(() -> version(LEADER).path("current").asInt() == 8);
             createTable(client);
@@ -195,8 +193,7 @@ class UpgradeTest {
     }
 
     private void restart(int member, ProjectFiles program) {
-        pool.restart(
-                member, program, program.equals(present) ? StorageNodeArchive.prepareOptions(present) : FAST_START);
+        pool.restart(member, program, program.fastStartOptions());
         pool.awaitReady(member);
     }
 
@@ -226,7 +223,7 @@ class UpgradeTest {
 
     /** A downgrade is no longer possible, and the old binary reports that instead of misreading the data. */
     private void assertIsRejected(ProjectFiles released) {
-        ChildProcess old = pool.restart(0, released, FAST_START);
+        ChildProcess old = pool.restart(0, released, released.fastStartOptions());
         assertThat(old.awaitExit(PATIENCE)).isTrue();
         assertThat(old.exitCode()).isNotZero();
         assertThat(pool.log(0)).contains("catalogue of unknown version 2");

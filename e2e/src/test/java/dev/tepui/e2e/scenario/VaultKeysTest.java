@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ManualCommands;
@@ -29,6 +30,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * {@code micromamba create -p DIR -c conda-forge vault} and put DIR/bin on the PATH; it is too large to install for
  * every build.
  */
+@SystemTest
 class VaultKeysTest {
     private static final String PAGE = "docs/encryption.md";
     private static final String POOL = "sealed";

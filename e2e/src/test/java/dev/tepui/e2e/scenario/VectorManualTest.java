@@ -2,6 +2,7 @@ package dev.tepui.e2e.scenario;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tests that the examples in {@code docs/vector-search.md} create an index and find the page that they write. */
+@SystemTest
 class VectorManualTest {
     private static final String PAGE = "docs/vector-search.md";
     private static final String PROGRAM = "manual-vectors.mjs";

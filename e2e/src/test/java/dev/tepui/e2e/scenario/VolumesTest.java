@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.kube.kubelet.Kubelet;
 import dev.tepui.e2e.process.Prerequisites;
@@ -20,6 +21,7 @@ import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
  * Tests that a pool's volumes expand automatically up to a limit, and that the pool then rejects more data until its
  * spec raises the limit.
  */
+@SystemTest
 class VolumesTest {
     private static final String POOL = "small";
     private static final String MEMBER = POOL + "-a-0";

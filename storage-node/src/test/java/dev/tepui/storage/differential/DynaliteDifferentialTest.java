@@ -2,6 +2,7 @@ package dev.tepui.storage.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.expression.Update;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * Sends the same random requests to Tepui and to dynalite. The responses must be equal, except as listed in
  * {@link DynaliteDifferences}. {@code -Drequests=10000} runs longer.
  */
+@SystemTest
 @Timeout(600)
 class DynaliteDifferentialTest {
     private static final int REQUESTS = Integer.getInteger("requests", 500);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a node whose disk fills up. It first rejects new data. If that does not help, it reports the failure,
  * acknowledges nothing that it cannot persist, and recovers when space is freed.
  */
+@SystemTest
 @Independent
 @Timeout(240)
 class FullDiskProcessTest {

@@ -72,11 +72,6 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Starts the process, or restarts it after it has exited. */
     public NodeProcess start() {
-        return start(NodeClassArchive.options());
-    }
-
-    /** Starts the process with JVM options that include its class path. */
-    NodeProcess start(List<String> jvmOptions) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + Path.of("jvm.options").toAbsolutePath(),
@@ -86,7 +81,7 @@ public final class NodeProcess implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-Dlogback.configurationFile="
                         + Path.of("src/main/resources/logback.xml").toAbsolutePath()));
-        command.addAll(jvmOptions);
+        command.addAll(classPathOptions());
         command.add("dev.tepui.storage.Main");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -99,6 +94,16 @@ public final class NodeProcess implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         return this;
+    }
+
+    /**
+     * Uses the packaged node and its AOT cache if {@code build/test} has prepared them, otherwise this JVM's classes.
+     */
+    private static List<String> classPathOptions() {
+        Path fastStart = Path.of("target/fast-start/jdk" + Runtime.version().feature() + ".options");
+        return Boolean.getBoolean("tepui.packaged")
+                ? List.of("@" + fastStart.toAbsolutePath())
+                : List.of("-cp", System.getProperty("java.class.path"));
     }
 
     /** Returns the current Raft log file. Call only while the node is stopped. */

@@ -2,6 +2,7 @@ package dev.tepui.e2e.kube.server;
 
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.process.DirectoryTree;
+import dev.tepui.e2e.process.MissingToolException;
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfig;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
@@ -76,13 +77,15 @@ public final class KubernetesApi implements AutoCloseable {
     }
 
     /**
-     * Like {@link #start}, but prefers kube-apiserver to the in-process server if {@code build/install-clients} has
-     * installed it. That server is shared: it starts once and exits with this process.
+     * Like {@link #start}, but uses the kube-apiserver that {@code build/install-clients} has installed instead of the
+     * in-process server. That server is shared: it starts once and exits with this process.
+     *
+     * @throws MissingToolException if it is not installed
      */
     public static KubernetesApi startReal(KubeApiServer.Options options) {
         return named().or(Installed::origin)
                 .map(origin -> behindFilters(origin, options))
-                .orElseGet(() -> inThisProcess(options));
+                .orElseThrow(() -> new MissingToolException("kube-apiserver is not installed"));
     }
 
     /** The API server that the environment specifies, if any. */

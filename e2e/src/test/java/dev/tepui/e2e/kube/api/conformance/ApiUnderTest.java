@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.server.KubernetesApi;
+import dev.tepui.e2e.kube.server.TestApiServer;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -67,15 +68,8 @@ final class ApiUnderTest implements AutoCloseable {
         this.client = new KubernetesClientBuilder().withConfig(config).build();
     }
 
-    /** Starts the local server, unless the environment names another, and a real kube-apiserver if one is installed. */
-    static List<ApiUnderTest> start() {
-        KubernetesApi ours = KubernetesApi.start(KubeApiServer.Options.inMemory());
-        KubernetesApi real = KubernetesApi.startReal(KubeApiServer.Options.inMemory());
-        if (real.toString().equals(ours.toString())) {
-            real.close();
-            return List.of(new ApiUnderTest(ours));
-        }
-        return List.of(new ApiUnderTest(ours), new ApiUnderTest(real));
+    static ApiUnderTest start() {
+        return new ApiUnderTest(TestApiServer.start(KubeApiServer.Options.inMemory()));
     }
 
     KubernetesClient client() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.OnBothApiServers;
 import dev.tepui.e2e.kube.api.conformance.ApiUnderTest.Response;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,28 +20,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * Applies the example files of the CRDs to an API server. The server must accept or reject the same files as the
  * offline validation in the module {@code crds}, with the message that each file expects.
  */
+@OnBothApiServers
 @Independent
 class CrdFilesTest {
     private static final Path CRDS = Path.of("..", "crds");
     private static final Path FILES = CRDS.resolve("src/test/resources");
     private static final String EXPECT = "# expect: ";
-    private static List<ApiUnderTest> apis;
+    private static ApiUnderTest api;
 
     @BeforeAll
     static void installDefinitions() throws IOException {
-        apis = ApiUnderTest.start();
-        for (ApiUnderTest api : apis) {
-            installDefinitions(api);
-        }
-    }
-
-    private static void installDefinitions(ApiUnderTest api) throws IOException {
+        api = ApiUnderTest.start();
         for (String plural : List.of("tables", "globaltables", "storagepools", "backups", "backupschedules")) {
             String definition = Files.readString(CRDS.resolve(plural + ".tepui.dev-v1.yaml"));
             String path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + plural + ".tepui.dev";
@@ -53,7 +48,7 @@ class CrdFilesTest {
 
     @AfterAll
     static void stop() {
-        apis.forEach(ApiUnderTest::close);
+        api.close();
     }
 
     @TestFactory
@@ -77,17 +72,12 @@ class CrdFilesTest {
     private static Stream<DynamicTest> files(String folder, String plural) throws IOException {
         try (Stream<Path> files = Files.list(FILES.resolve(folder))) {
             return files.filter(f -> !f.toString().endsWith(".old.yaml")).sorted().toList().stream()
-                    .flatMap(f -> againstAll(folder + "/" + f.getFileName(), api -> check(api, f, plural)));
+                    .map(f -> DynamicTest.dynamicTest(folder + "/" + f.getFileName(), () -> check(f, plural)));
         }
     }
 
-    private static Stream<DynamicTest> againstAll(String name, ThrowingConsumer<ApiUnderTest> check) {
-        return apis.stream().map(api -> DynamicTest.dynamicTest(name + ", " + api, () -> check.accept(api)));
-    }
-
     /** A new object has no status, even if one is sent. Returns the resulting resource version. */
-    private static String withStatus(ApiUnderTest api, String path, Response created, JsonNode file)
-            throws IOException {
+    private static String withStatus(String path, Response created, JsonNode file) throws IOException {
         if (!file.has("status")) {
             return created.version();
         }
@@ -98,7 +88,7 @@ class CrdFilesTest {
         return changed.version();
     }
 
-    private static void check(ApiUnderTest api, Path file, String plural) throws IOException {
+    private static void check(Path file, String plural) throws IOException {
         String collection = "/apis/tepui.dev/v1alpha1/namespaces/default/" + plural;
         Path old = file.resolveSibling(file.getFileName().toString().replace(".yaml", ".old.yaml"));
         Response response;
@@ -108,8 +98,7 @@ class CrdFilesTest {
             if (Files.exists(old)) {
                 Response first = api.post(collection, Files.readString(old));
                 assertThat(first.code()).as(first.message()).isEqualTo(201);
-                String version =
-                        withStatus(api, collection + "/" + name, first, ApiUnderTest.yaml(Files.readString(old)));
+                String version = withStatus(collection + "/" + name, first, ApiUnderTest.yaml(Files.readString(old)));
                 ObjectNode next = (ObjectNode) ApiUnderTest.yaml(Files.readString(file));
                 next.withObjectProperty("metadata").put("resourceVersion", version);
                 response = api.put(collection + "/" + name + "?fieldValidation=Strict", next);

@@ -1,9 +1,9 @@
 package dev.tepui.e2e.kube.api.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.process.ExternalCommand;
 import java.io.IOException;
@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests typical commands against the local API, with the kubectl on the PATH or the one that {@code KUBECTL} names. */
+@SystemTest
 @Independent
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class KubectlTest {
@@ -33,7 +34,7 @@ class KubectlTest {
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(ExternalCommand.isInstalled(KUBECTL), "no " + KUBECTL + " on the PATH: the kubectl test is skipped");
+        ExternalCommand.require(KUBECTL, ExternalCommand.isInstalled(KUBECTL));
         server = KubeApiServer.start(KubeApiServer.Options.inMemory());
         kubeconfig = Files.writeString(directory.resolve("kubeconfig"), server.kubeconfigYaml());
     }

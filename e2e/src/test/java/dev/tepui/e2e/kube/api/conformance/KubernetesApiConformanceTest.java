@@ -1,9 +1,9 @@
 package dev.tepui.e2e.kube.api.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.OnBothApiServers;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -17,19 +17,20 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Runs the same checks against the local API server and a real one, so that the local one cannot drift from Kubernetes.
  */
+@OnBothApiServers
 @Independent
 class KubernetesApiConformanceTest {
-    private static List<ApiUnderTest> apis;
+    private static ApiUnderTest api;
 
     @BeforeAll
     static void start() {
-        apis = ApiUnderTest.start();
-        System.out.println("Kubernetes API checks run against: " + apis);
+        api = ApiUnderTest.start();
+        System.out.println("Kubernetes API checks run against: " + api);
     }
 
     @AfterAll
     static void stop() {
-        apis.forEach(ApiUnderTest::close);
+        api.close();
     }
 
     @TestFactory
@@ -47,14 +48,12 @@ class KubernetesApiConformanceTest {
                         DiscoveryChecks.all(),
                         AccessChecks.all())
                 .flatMap(List::stream)
-                .flatMap(check -> apis.stream()
-                        .map(api -> DynamicTest.dynamicTest(check.name() + ", " + api, () -> run(check, api))));
+                // kube-apiserver runs without controllers.
+                .filter(check -> !check.needsControllers() || api.collectsGarbage())
+                .map(check -> DynamicTest.dynamicTest(check.name() + ", " + api, () -> run(check)));
     }
 
-    private static void run(Check check, ApiUnderTest api) throws Exception {
-        assumeTrue(
-                !check.needsControllers() || api.collectsGarbage(),
-                "Unsupported environment: this API server has no controllers");
+    private static void run(Check check) throws Exception {
         String namespace = "check-" + UUID.randomUUID().toString().substring(0, 8);
         var created = api.post(
                 "/api/v1/namespaces", "{apiVersion: v1, kind: Namespace, metadata: {name: %s}}".formatted(namespace));

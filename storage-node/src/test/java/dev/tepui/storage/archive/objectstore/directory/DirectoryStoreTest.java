@@ -2,6 +2,7 @@ package dev.tepui.storage.archive.objectstore.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
@@ -110,6 +111,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
         assertThat(directory.resolve("unmounted")).doesNotExist();
     }
 
+    @SystemTest
     @Test
     void shouldStoreNothingWhenTheDiskIsFull() throws IOException, InterruptedException {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 1)) {

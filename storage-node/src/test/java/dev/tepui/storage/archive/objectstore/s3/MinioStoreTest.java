@@ -1,5 +1,6 @@
 package dev.tepui.storage.archive.objectstore.s3;
 
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the contract tests against MinIO, a real server that verifies signatures and implements the protocol's edge
  * cases.
  */
+@SystemTest
 class MinioStoreTest extends ObjectStoreContract {
     @TempDir
     private static Path directory;

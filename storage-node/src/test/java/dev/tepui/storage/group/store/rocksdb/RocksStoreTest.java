@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
@@ -16,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -325,11 +325,9 @@ class RocksStoreTest {
 
     @Test
     void shouldReportThatTheDirectoryIsNotWritable() throws IOException {
-        Path readOnly = Files.createDirectory(
-                directory.resolve("readonly"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r-xr-xr-x")));
-        Assumptions.assumeFalse(Files.isWritable(readOnly), "Unsupported environment: root ignores file permissions");
-        assertThatThrownBy(() -> RocksStore.open(readOnly, SMALL))
+        // Root ignores the permissions of ordinary files, but not those of this read-only kernel setting.
+        Files.createSymbolicLink(directory.resolve("FORMAT.new"), Path.of("/proc/sys/kernel/ostype"));
+        assertThatThrownBy(() -> RocksStore.open(directory, SMALL))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("AccessDenied");
     }
@@ -347,6 +345,7 @@ class RocksStoreTest {
     }
 
     /** Uses a real file system that fills up. Requires permission to mount one. */
+    @SystemTest
     @Test
     void shouldLoseNothingFlushedWhenTheDiskIsFull() throws Exception {
         Path disk = Files.createDirectory(directory.resolve("disk"));
