@@ -138,6 +138,8 @@
             <compilerArgs>
               <!-- "processing" and "classfile" report on annotations of libraries, not on our code. -->
               <arg>-Xlint:all,-processing,-classfile,-serial,-this-escape</arg>
+              <!-- Without the optimizing compiler, as in the operator and the tests, invokedynamic concatenates slowly. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -24,7 +24,6 @@ jobs:
       - uses: ./.github/actions/toolchain
         with:
           test-tools: "true"
-      - run: build/install-clients --nightly
       - run: make test-nightly
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -19,7 +19,7 @@ jobs:
     container:
       image: buildpack-deps:bookworm
       options: --init
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -51,4 +51,4 @@ jobs:
             actionlint shellcheck
           export PATH=$RUNNER_TEMP/lint/bin:$PATH
           actionlint
-          shellcheck build/dist build/test-dist images/src/main/resources/dev/tepui/images/launcher.sh
+          shellcheck $(grep -l '^#!' build/*) images/src/main/resources/dev/tepui/images/launcher.sh

@@ -12,8 +12,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.tepui.storage.model.identity.Principal;
 import java.time.Instant;
@@ -60,9 +58,7 @@ class ArchitectureTest {
     private static final Set<String> WALL_CLOCK =
             Set.of("java.lang.System.currentTimeMillis()", "java.time.Instant.now()");
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(BASE);
+    private static final JavaClasses CLASSES = MainClasses.ALL;
 
     @ParameterizedTest
     @MethodSource("layers")

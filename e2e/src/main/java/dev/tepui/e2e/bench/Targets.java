@@ -82,7 +82,7 @@ final class Targets implements AutoCloseable {
     /** Members that are measured start with an AOT cache, as in the image. */
     private List<String> memberOptions() {
         if (memberOptions == null) {
-            memberOptions = shares ? jvmOptions() : AotCache.train(project, work);
+            memberOptions = shares ? project.fastStartOptions() : AotCache.train(project, work);
         }
         return memberOptions;
     }

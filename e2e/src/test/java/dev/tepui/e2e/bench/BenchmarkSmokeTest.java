@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that the benchmarks run: every target starts, every request of every workload succeeds, and every ratio is
  * printed. It does not check performance.
  */
+@SystemTest
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 class BenchmarkSmokeTest {
     @TempDir
@@ -53,7 +54,6 @@ class BenchmarkSmokeTest {
                         "| Tepui, three members, idle: threads |");
     }
 
-    @SystemTest
     @Slow
     @Test
     void shouldMeasureEveryWorkloadOnEveryTarget() throws IOException {
@@ -65,7 +65,6 @@ class BenchmarkSmokeTest {
                         "| Tepui, three members | GetItem strong | 4 |");
     }
 
-    @SystemTest
     @Slow
     @Test
     void shouldCompareTepuiWithItsPeers() throws IOException {
@@ -101,7 +100,6 @@ class BenchmarkSmokeTest {
                         "| Tepui, three members | index of whole items, index key changes |");
     }
 
-    @SystemTest
     @Slow
     @Test
     void shouldMeasureStreamSinks() throws IOException {

@@ -9,6 +9,7 @@ import dev.tepui.e2e.kube.server.KubernetesApi;
 import dev.tepui.e2e.kube.server.KubernetesPrograms;
 import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.process.Prerequisites;
+import dev.tepui.e2e.project.CrdCleanup;
 import dev.tepui.e2e.project.Terminal;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -39,10 +40,6 @@ class ChartUpgradeTest {
     /** Different names would create new objects. The test cluster also has no Prometheus operator. */
     private static final String SAME_OBJECTS = "--set name=tepui-operator,fullnameOverride=,trustCRDsExist=false";
 
-    private static final String DELETE_DEFINITIONS =
-            "kubectl delete crd --ignore-not-found tables.tepui.dev storagepools.tepui.dev"
-                    + " backups.tepui.dev backupschedules.tepui.dev globaltables.tepui.dev";
-
     private static final List<String> KINDS = List.of(
             "apps/v1/Deployment",
             "policy/v1/PodDisruptionBudget",
@@ -63,13 +60,13 @@ class ChartUpgradeTest {
             api.requireNoNodes();
             Terminal terminal = terminal(api);
             // Other tests also apply the CRDs, and Helm does not modify objects that it does not own.
-            terminal.run(DELETE_DEFINITIONS);
+            CrdCleanup.run(terminal);
             try {
                 takeBackEach(valuesFiles(), terminal, client);
             } finally {
                 // Other tests share the API server. No pods run here, so a hook would never finish.
                 terminal.run("helm uninstall tepui --namespace chart-upgrade --ignore-not-found --no-hooks");
-                terminal.run(DELETE_DEFINITIONS);
+                CrdCleanup.run(terminal);
             }
             assertThat(objects(client)).isEmpty();
         }

@@ -1,6 +1,7 @@
 package dev.tepui.e2e.migration;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.migration.MigrationRun.Stream;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Migrates tables that are being written, while the source misbehaves and the member that runs the migrations is
  * killed. A seed fixes the workload and the draws of faults, but not the timing of the processes.
  */
+@SystemTest
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class LiveMigrationTest {
     private static final long SEED = Long.getLong("tepui.seed", 20_261_226L);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests backups, backup schedules and restores, with the operator running against a Kubernetes API and a fake pool. */
+@SystemTest
 @Independent
 @Timeout(300)
 class BackupProcessTest {

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.pool.FakePool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the operator with a GitOps tool that continuously applies and diffs manifests: drift, health reporting, and
  * changes by other actors.
  */
+@SystemTest
 @Independent
 @Timeout(600)
 class GitOpsProcessTest {
@@ -80,7 +82,7 @@ class GitOpsProcessTest {
     static void startOperatorAndApplyThePool() throws IOException, InterruptedException {
         operator = new OperatorUnderTest(
                 directory,
-                Map.of("TEPUI_POOL_REFRESH", "50ms", "TEPUI_TABLE_REFRESH", "50ms", "TEPUI_TABLE_RENAMING", "10s"));
+                Map.of("TEPUI_POOL_REFRESH", "250ms", "TEPUI_TABLE_REFRESH", "250ms", "TEPUI_TABLE_RENAMING", "10s"));
         api = operator.api();
         pool = operator.pool();
         newPool = api.apply(POOL, text("gitops/pool.yaml"), AS_TOOL);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.SystemTest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that an operator with leader election starts reconciling once it holds the lease. */
+@SystemTest
 @Independent
 @Timeout(300)
 class LeaderElectionProcessTest {

@@ -19,6 +19,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ final class OperatorUnderTest implements AutoCloseable {
     private final Optional<GarbageCollector> garbageCollector;
     private final ApiClient api;
     private final FakePool pool;
+    private final Path hosts;
     private final ProcessBuilder program;
     private Process process;
     private final String address;
@@ -94,8 +96,8 @@ final class OperatorUnderTest implements AutoCloseable {
                 Config.fromKubeconfig(server.kubeconfig()).getMasterUrl().replaceAll("/$", ""));
         installDefinitions();
         createNamespace(NAMESPACE);
-        pool = fakePool();
-        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n" + pool.hosts());
+        pool = fakePool(NAMESPACE);
+        hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n" + pool.hosts());
         address = pool.network() + ".9";
         log = Files.createDirectories(LOGS).resolve(pool.network() + ".log");
         program = program(directory, hosts, settings);
@@ -120,6 +122,22 @@ final class OperatorUnderTest implements AutoCloseable {
         removeWhatIsLeft(name);
     }
 
+    /**
+     * Creates a namespace with a fake pool of its own, so that tests can share the operator. The caller closes the
+     * pool.
+     */
+    FakePool createNamespaceWithPool(String name) throws IOException, InterruptedException {
+        createNamespace(name);
+        FakePool added = fakePool(name);
+        Files.writeString(hosts, added.hosts(), StandardOpenOption.APPEND);
+        return added;
+    }
+
+    /** Deletes all objects of a namespace, so that the operator stops reconciling them. */
+    void clearNamespace(String name) {
+        NamespacedObjects.deleteAll(client, name);
+    }
+
     /** A shared API server would expose leftover objects to the next test. */
     private void removeWhatIsLeft(String namespace) {
         if (server.isShared()) {
@@ -127,11 +145,11 @@ final class OperatorUnderTest implements AutoCloseable {
         }
     }
 
-    private static FakePool fakePool() throws IOException {
+    private static FakePool fakePool(String namespace) throws IOException {
         while (true) {
             int network = Math.floorMod(NETWORKS.getAndIncrement(), NETWORK_COUNT);
             try {
-                return new FakePool("127.80." + network, NAMESPACE);
+                return new FakePool("127.80." + network, namespace);
             } catch (BindException taken) {
                 // The network is in use by a test run of another checkout, so try the next one.
                 continue;

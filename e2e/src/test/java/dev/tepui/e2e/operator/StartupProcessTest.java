@@ -4,6 +4,7 @@ import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.SystemTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests operator startup while requests to the Kubernetes API fail. */
+@SystemTest
 @Independent
 @Timeout(300)
 class StartupProcessTest {

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.SystemTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the chart's uninstall hook, which removes the operator's finalizers after the operator is deleted. */
+@SystemTest
 @Independent
 @Timeout(600)
 class UninstallProcessTest {

@@ -75,8 +75,7 @@ class InstallationTest {
     /** Removes leftovers, because other tests may share the API server before or after this one. */
     private void removeAll() {
         terminal.run("helm uninstall --no-hooks tepui --namespace tepui-system --ignore-not-found");
-        terminal.run("kubectl delete crd --ignore-not-found tables.tepui.dev storagepools.tepui.dev"
-                + " backups.tepui.dev backupschedules.tepui.dev globaltables.tepui.dev");
+        CrdCleanup.run(terminal);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DaxClients;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.history.LinearizabilityChecker;
@@ -24,6 +25,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 /**
  * Tests that DAX clients continue while leaders are killed: no write is lost, and no strongly consistent read is stale.
  */
+@SystemTest
 @Tag("story")
 @Timeout(240)
 class AcceleratorTest {

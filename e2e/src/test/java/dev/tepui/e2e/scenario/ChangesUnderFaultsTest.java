@@ -53,6 +53,7 @@ class ChangesUnderFaultsTest {
         });
     }
 
+    @SystemTest
     @ClusterTest
     void shouldLoseNothingWhenZonesFail(TestCluster cluster) throws InterruptedException {
         watch(cluster, "zones-killed", (faults, watch) -> {
@@ -73,6 +74,7 @@ class ChangesUnderFaultsTest {
         });
     }
 
+    @SystemTest
     @ClusterTest
     void shouldLoseNothingWhenAZoneFailsWithoutTheOperator(TestCluster cluster) throws InterruptedException {
         watch(cluster, "operator-killed", (faults, watch) -> {

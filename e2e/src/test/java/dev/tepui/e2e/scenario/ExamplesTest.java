@@ -2,6 +2,7 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Applies every example file that contains Tepui resources, checks that it works, and removes it. */
+@SystemTest
 class ExamplesTest {
     /** Examples of software that uses Tepui resources, or that need AWS. They have their own tests. */
     private static final Set<String> OTHERS =

@@ -3,6 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.kcl.StreamWorker;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
  * every change in per-item order, despite a group split, leader changes, a worker that exits without a checkpoint, and
  * a crash of the whole pool.
  */
+@SystemTest
 class KinesisClientLibraryTest {
     private static final int MANY = 150;
     private static final Duration PATIENCE = Duration.ofSeconds(60);

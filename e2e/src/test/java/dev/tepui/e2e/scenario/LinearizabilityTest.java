@@ -2,6 +2,7 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.history.LinearizabilityChecker;
 import dev.tepui.e2e.history.Operation;
 import java.util.List;
@@ -12,6 +13,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * Tests that single-item writes and strongly consistent reads are linearizable while members are killed and groups are
  * split.
  */
+@SystemTest
 class LinearizabilityTest {
     private static final int CLIENTS = 6;
     private static final int CALLS_BETWEEN_FAULTS = TestRepetition.isLong() ? 400 : 200;

@@ -1,11 +1,13 @@
 package dev.tepui.e2e.scenario;
 
+import dev.tepui.e2e.SystemTest;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
  * Tests that a member that loses its volume is rebuilt from the others, so that the pool then tolerates the loss of
  * another member.
  */
+@SystemTest
 class LostVolumeTest {
     @ClusterTest
     void shouldRebuildAMemberThatLostItsData(TestCluster cluster) throws InterruptedException {

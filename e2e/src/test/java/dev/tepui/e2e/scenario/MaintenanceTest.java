@@ -3,6 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Tests maintenance operations: rolling restarts, node drains and hibernation. */
+@SystemTest
 class MaintenanceTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String ANNOTATION = "example.org/change";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /** The newest change file of one group disappears from the object store. It held a part of a transaction. */
+@SystemTest
 class MissingArchiveFileTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -17,6 +18,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * Tests deleting a namespace whose volumes are retained. The volumes are bound to the next PVCs with the same names, as
  * when an administrator reattaches them (docs/pools.md).
  */
+@SystemTest
 class NamespaceTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String TABLE = "kept";

@@ -1,8 +1,10 @@
 package dev.tepui.e2e.scenario;
 
+import dev.tepui.e2e.SystemTest;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** Every storage node is killed at once: after the restart the table holds everything that was acknowledged. */
+@SystemTest
 class PoolRestartTest {
     @ClusterTest
     void shouldKeepEverythingWhenTheWholePoolIsKilled(TestCluster cluster) throws InterruptedException {

@@ -42,8 +42,8 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * }
  * }</pre>
  *
- * <p>All tests share one cluster, so leave it as you found it: with all nodes running and your namespace deleted. Build
- * the images before you run a test: {@code mvn -Dquick -Dimages -DskipTests package}.
+ * <p>All tests share one cluster, so leave it as you found it: with all nodes running and your namespace deleted.
+ * {@code make test-one} builds the images first.
  */
 final class RealCluster implements AutoCloseable {
     /** Three times as long as it usually takes. */
@@ -96,18 +96,7 @@ final class RealCluster implements AutoCloseable {
         }
     }
 
-    /** Occasionally the API server receives no changes from etcd ("Too large resource version"), so retry once. */
     private static RealCluster startKubernetes(List<String> command, Map<String, String> environment, Path directory)
-            throws IOException {
-        try {
-            return startOnce(command, environment, directory);
-        } catch (IllegalStateException stuck) {
-            System.out.println("Kubernetes is started once more: " + stuck.getMessage());
-            return startOnce(command, environment, directory);
-        }
-    }
-
-    private static RealCluster startOnce(List<String> command, Map<String, String> environment, Path directory)
             throws IOException {
         Path log = Files.createTempFile("kubernetes", ".log");
         RealCluster cluster = new RealCluster(ChildProcess.start(command, environment, directory, log), directory);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.pool.JoinedPools;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
 /** Disaster recovery drills in which one region loses, deletes or restores its replica of a global table. */
+@SystemTest
 @ExtendWith(SharedRegions.class)
 class RegionRecoveryTest {
     private static final int WRITES = 50;

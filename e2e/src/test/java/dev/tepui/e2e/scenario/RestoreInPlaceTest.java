@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
+import dev.tepui.e2e.SystemTest;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -107,6 +108,7 @@ class RestoreInPlaceTest {
         cluster.awaitGone(name);
     }
 
+    @SystemTest
     @ClusterTest
     void shouldRestoreAllRegionsOfAGlobalTable(TwoRegions regions) throws InterruptedException {
         String table = regions.createGlobalTable("in-place");

@@ -3,6 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import java.net.URI;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.services.dynamodb.model.ReturnValue;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
 /** Tests that lost requests and responses do not affect an application that uses the SDK's default settings. */
+@SystemTest
 class RetriedRequestsTest {
     private static final int CLIENTS = 6;
     private static final int ROUNDS = 30;

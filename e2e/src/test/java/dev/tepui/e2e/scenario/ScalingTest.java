@@ -3,12 +3,14 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import java.time.Duration;
 
 /**
  * Tests {@code kubectl scale storagepool} under load: scaling out and in again. The long variant also kills the
  * operator.
  */
+@SystemTest
 class ScalingTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 

@@ -25,7 +25,6 @@ class TlsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /** The example from the manual: all clients of the pool, including the operator, must use TLS. */
-    @Slow
     @ClusterTest
     void shouldStartWithTlsOnly(TestCluster cluster) throws Exception {
         List<GenericKubernetesResource> objects =

@@ -3,6 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.kube.kubelet.Kubelet;
@@ -22,6 +23,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * A namespace is deleted with its volumes, and the unchanged manifests are applied again. The object store survives,
  * because the local cluster keeps the directory of a claim that has no object.
  */
+@SystemTest
 class TotalLossTest {
 
     private final TotalLossDrill drill = new TotalLossDrill();

@@ -40,12 +40,10 @@ class TransactionsTest {
         return zones.get((zones.indexOf(zone) + 1) % zones.size());
     }
 
-    @Slow
     @ClusterTest
     void shouldStaySerializableWhenLeadersAreKilled(TestCluster cluster) throws InterruptedException {
-        // The combined-faults test, which always runs, also kills a leader.
         watch(cluster, "bank-leaders-killed", (faults, bank) -> {
-            for (int i = 0; i < 2; i++) {
+            for (int i = 0; i < (TestRepetition.isLong() ? 2 : 1); i++) {
                 String zone = faults.leadingZone();
                 faults.killMember(zone);
                 bank.assertEveryAccountTakesWrites(anotherThan(zone), "the leader in zone " + zone + " was killed");
@@ -58,7 +56,7 @@ class TransactionsTest {
     @Slow
     @ClusterTest
     void shouldStaySerializableWhenZonesFail(TestCluster cluster) throws InterruptedException {
-        // The combined-faults test always runs.
+        // The combined-faults test covers this in CI.
         watch(cluster, "bank-zones-killed", (faults, bank) -> {
             for (String zone : TestRepetition.isLong() ? List.of("a", "b") : List.of("a")) {
                 cluster.killZone(zone);
@@ -96,7 +94,7 @@ class TransactionsTest {
     @Slow
     @ClusterTest
     void shouldStaySerializableWhenALeaderIsPaused(TestCluster cluster) throws InterruptedException {
-        // The combined-faults test always runs.
+        // The combined-faults test covers this in CI.
         watch(cluster, "bank-paused", (faults, bank) -> {
             String zone = faults.leadingZone();
             OptionalLong process = faults.process(zone);
@@ -120,7 +118,7 @@ class TransactionsTest {
     @Slow
     @ClusterTest
     void shouldStaySerializableWhenGroupsAreSplit(TestCluster cluster) throws InterruptedException {
-        // The combined-faults test always runs.
+        // The combined-faults test covers this in CI.
         watch(cluster, "bank-divided", (faults, bank) -> {
             for (int group = 0; group < 3; group++) {
                 GroupSplit split = GroupSplit.begin(cluster, "a", group);
@@ -132,6 +130,7 @@ class TransactionsTest {
         });
     }
 
+    @SystemTest
     @ClusterTest
     void shouldStaySerializableUnderCombinedFaults(TestCluster cluster) throws InterruptedException {
         watch(cluster, "bank-mix", (faults, bank) -> {

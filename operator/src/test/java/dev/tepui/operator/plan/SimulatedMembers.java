@@ -21,6 +21,7 @@ final class SimulatedMembers {
 
     private final Map<String, SimulatedZone> zones;
     private final int cells;
+    private final List<Pod> pods;
     /** The combinations of template and pod that do not run. */
     private final Set<String> broken = new HashSet<>();
     /** Pods whose members the operator does not reach. */
@@ -45,6 +46,10 @@ final class SimulatedMembers {
         this.zones = ZONES.stream()
                 .limit(zones)
                 .collect(Collectors.toMap(name -> name, name -> new SimulatedZone(name, cells, template)));
+        this.pods = ZONES.stream()
+                .limit(zones)
+                .flatMap(name -> IntStream.range(0, cells).mapToObj(cell -> new Pod(this.zones.get(name), cell)))
+                .toList();
     }
 
     /** Makes the StatefulSets behave as in Kubernetes 1.35.0. */
@@ -142,9 +147,7 @@ final class SimulatedMembers {
     }
 
     private Stream<Pod> pods() {
-        return ZONES.stream()
-                .filter(zones::containsKey)
-                .flatMap(name -> IntStream.range(0, cells).mapToObj(cell -> new Pod(zones.get(name), cell)));
+        return pods.stream();
     }
 
     private Set<String> names(Predicate<Pod> which) {

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  */
 final class SimulatedZone {
     private final String name;
+    private final List<String> pods;
     private final List<String> templates;
     private final List<Boolean> starting;
     private String current;
@@ -27,6 +28,8 @@ final class SimulatedZone {
 
     SimulatedZone(String name, int cells, String template) {
         this.name = name;
+        this.pods =
+                IntStream.range(0, cells).mapToObj(cell -> name + "-" + cell).toList();
         this.current = template;
         this.wanted = template;
         this.partition = cells;
@@ -35,7 +38,7 @@ final class SimulatedZone {
     }
 
     String pod(int cell) {
-        return name + "-" + cell;
+        return pods.get(cell);
     }
 
     String template(int cell) {

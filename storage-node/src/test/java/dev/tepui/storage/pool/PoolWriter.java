@@ -1,8 +1,8 @@
 package dev.tepui.storage.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.WritePacer;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 /** Sequentially writes items across all hashes, like a client that retries until each write is acknowledged. */
 final class PoolWriter extends Thread {
     private final PoolInProcess pool;
+    private final WritePacer pacer = new WritePacer();
     private volatile int written;
     private volatile boolean ended;
 
@@ -34,6 +35,7 @@ final class PoolWriter extends Thread {
     @Override
     public void run() {
         while (!ended) {
+            pacer.awaitTurn();
             if (write(written)) {
                 written++;
             }
@@ -71,7 +73,7 @@ final class PoolWriter extends Thread {
 
     void awaitMore(int count) {
         int before = written;
-        await().atMost(PoolInProcess.PATIENCE).until(() -> written >= before + count);
+        pacer.awaitAtFullSpeed(() -> written >= before + count);
     }
 
     /** Checks that every acknowledged item is readable, also through another member. */

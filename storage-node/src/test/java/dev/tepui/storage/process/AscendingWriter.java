@@ -2,6 +2,7 @@ package dev.tepui.storage.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.WritePacer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -17,6 +18,7 @@ final class AscendingWriter implements Runnable {
     private final Map<String, Integer> acknowledged = new ConcurrentHashMap<>();
 
     private final List<NodeProcess> nodes;
+    private final WritePacer pacer = new WritePacer();
     private final AtomicBoolean stop = new AtomicBoolean();
     private final AtomicInteger errors = new AtomicInteger();
 
@@ -45,6 +47,7 @@ final class AscendingWriter implements Runnable {
     public void run() {
         int size = nodes.size();
         for (int version = 1; !stop.get(); version++) {
+            pacer.awaitTurn();
             String key = "k" + version % 50;
             int to = version % size;
             if (avoided.contains(to)) {
@@ -69,6 +72,12 @@ final class AscendingWriter implements Runnable {
     /** The highest version that was acknowledged. */
     int last() {
         return acknowledged.values().stream().mapToInt(version -> version).max().orElse(0);
+    }
+
+    /** Waits until the acknowledged version has risen by at least the given number. */
+    void awaitMore(int writes) {
+        int enough = last() + writes;
+        pacer.awaitAtFullSpeed(() -> last() >= enough);
     }
 
     int errors() {

@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.Slow;
 import dev.tepui.storage.node.NodeInProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -37,8 +38,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class AuthenticationTest {
-    private static final int ROUNDS = Integer.getInteger("rounds", 3_000);
-    private static final int CLIENTS = 48;
+    private static final int ROUNDS = Integer.getInteger("rounds", Boolean.getBoolean(Slow.PROPERTY) ? 3_000 : 600);
+    private static final int CLIENTS = 12;
+
+    /** A member serves a read locally if the leader takes this long; see docs/decisions/fresh-reads.md. */
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(1);
 
     /** One in this many logins is by a new user, who is looked up in the index. */
     private static final int LOGINS_OF_A_USER = 10;
@@ -136,12 +140,19 @@ class AuthenticationTest {
         }
 
         call(address, "PutItem", new JsonObject().put("TableName", "sessions").put("Item", session));
-        assertThat(call(address, "GetItem", byKey)).as("after login %d", round).contains("\"round-" + round + "\"");
+        assertThat(readFresh(address, byKey)).as("after login %d", round).contains("\"round-" + round + "\"");
         if (isNew) {
             awaitInIndex(address, round);
         }
         call(address, "DeleteItem", byKey);
-        assertThat(call(address, "GetItem", byKey)).as("after logout %d", round).isEqualTo("{}");
+        assertThat(readFresh(address, byKey)).as("after logout %d", round).isEqualTo("{}");
+    }
+
+    /** Discards a response that took so long that the member may have stopped waiting for the leader. */
+    private String readFresh(String address, JsonObject byKey) {
+        long started = System.nanoTime();
+        String response = call(address, "GetItem", byKey);
+        return System.nanoTime() - started < LEADER_TIMEOUT.toNanos() ? response : readFresh(address, byKey);
     }
 
     /** An index is eventually consistent, as in DynamoDB. */

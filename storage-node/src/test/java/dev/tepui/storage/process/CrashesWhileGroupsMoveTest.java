@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.Slow;
 import dev.tepui.storage.property.Seed;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -53,8 +52,7 @@ class CrashesWhileGroupsMoveTest {
             for (int round = 0; round < ROUNDS; round++) {
                 int cells = 2 - round % 2;
                 pool.use(cells);
-                int moment = writer.last() + random.nextInt(WRITES_MAX);
-                await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> writer.last() >= moment);
+                writer.awaitMore(random.nextInt(WRITES_MAX));
                 List<NodeProcess> victims = victims(pool.nodes);
                 System.out.printf("round %d: to %d cells, %d die%n", round, cells, victims.size());
                 for (NodeProcess victim : victims) {
@@ -68,8 +66,7 @@ class CrashesWhileGroupsMoveTest {
 
                 pool.nodes.forEach(pool::awaitReady);
                 awaitAtRest(pool, cells);
-                int before = writer.last();
-                await().atMost(PATIENCE).until(() -> writer.last() > before + 50);
+                writer.awaitMore(50);
                 writer.check(pool.nodes.get(random.nextInt(pool.nodes.size())), true);
             }
             writer.stop();

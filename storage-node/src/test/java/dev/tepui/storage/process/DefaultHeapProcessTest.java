@@ -11,6 +11,7 @@ import static dev.tepui.storage.process.LargeInputs.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.api.dax.RawDax;
 import dev.tepui.storage.api.dax.cbor.CborWriter;
 import io.vertx.core.json.JsonObject;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No input exhausts the default heap of 256 MiB. All tests share one process, which exits when it runs out. */
+@SystemTest
 class DefaultHeapProcessTest {
     private static final String ADDRESS = "127.51.36.1";
     private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.group.vector.ClusteredVectors;
 import dev.tepui.storage.property.Seed;
 import io.vertx.core.json.JsonArray;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a node automatically builds an HNSW index for many vectors, and that clients get the same results as
  * without it. The index survives a restart, and its file is deleted with the table.
  */
+@SystemTest
 @Independent
 @Timeout(300)
 class HnswIndexProcessTest {

@@ -50,7 +50,8 @@ class OrderlyShutdownProcessTest {
             try (ledger) {
                 earlier = (System.currentTimeMillis() + TimedLedger.UNSURE_MILLIS) / SECOND_MILLIS + 2;
                 long stopAt = earlier * SECOND_MILLIS + TimedLedger.UNSURE_MILLIS;
-                await().atMost(PATIENCE).until(() -> System.currentTimeMillis() > stopAt && ledger.size() > 100);
+                await().atMost(PATIENCE).until(() -> System.currentTimeMillis() > stopAt);
+                ledger.awaitMore(100);
                 terminateAll(pool.nodes);
             }
             pool.nodes.forEach(node -> assertThat(node.log()).contains("final archiving complete"));

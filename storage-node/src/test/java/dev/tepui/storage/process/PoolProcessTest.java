@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -77,13 +76,12 @@ class PoolProcessTest {
         pool.createTable();
         await().atMost(PATIENCE).until(() -> leaders().size() == 3);
         AscendingWriter writer = new AscendingWriter(nodes).start();
-        await().atMost(PATIENCE).until(() -> writer.last() > 150);
+        writer.awaitMore(150);
 
         nodes.get(1).kill();
         writer.avoided.add(1);
         long killed = System.nanoTime();
-        int before = writer.last();
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> writer.last() > before + 50);
+        writer.awaitMore(50);
         System.out.printf("50 writes after kill -9 within %d ms%n", (System.nanoTime() - killed) / 1_000_000);
 
         damage(nodes.get(1).raftLog());
@@ -93,8 +91,7 @@ class PoolProcessTest {
                 .contains("the Raft log is damaged and has lost durable entries")
                 .contains("joined a group as a voter group=0");
         writer.avoided.clear();
-        int back = writer.last();
-        await().atMost(PATIENCE).until(() -> writer.last() > back + 100);
+        writer.awaitMore(100);
 
         writer.avoided.add(2);
         nodes.get(2).kill();
@@ -107,8 +104,7 @@ class PoolProcessTest {
                 .contains("the data directory is empty; rejoining")
                 .contains("joined a group as a voter group=0");
         writer.avoided.clear();
-        int rebuilt = writer.last();
-        await().atMost(PATIENCE).until(() -> writer.last() > rebuilt + 100);
+        writer.awaitMore(100);
         writer.stop();
 
         for (NodeProcess node : nodes) {
@@ -122,7 +118,7 @@ class PoolProcessTest {
     void shouldSplitAndMoveGroupsToANewCellWhileNodesOfBothCrash() throws Exception {
         pool.createTable();
         AscendingWriter writer = new AscendingWriter(nodes).start();
-        await().atMost(PATIENCE).until(() -> writer.last() > 100);
+        writer.awaitMore(100);
         pool.startCell();
         pool.use(2);
 
@@ -143,8 +139,7 @@ class PoolProcessTest {
                 .until(() ->
                         pool.settledCells().stream().filter(cell -> cell == 1).count() == GROUPS
                                 && pool.settledCells().size() == 2 * GROUPS);
-        int moved = writer.last();
-        await().atMost(PATIENCE).until(() -> writer.last() > moved + 100);
+        writer.awaitMore(100);
         // Check one node of each cell, and that the replicas that moved away are deleted.
         writer.check(nodes.get(0), true);
         writer.check(nodes.get(4), true);

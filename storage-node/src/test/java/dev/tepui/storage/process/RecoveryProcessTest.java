@@ -74,7 +74,8 @@ class RecoveryProcessTest {
         long ledAgainAt;
         TimedLedger ledger = new TimedLedger(pool.nodes, TABLE, round);
         try (ledger) {
-            await().atMost(PATIENCE).until(() -> ledger.size() > 200 && hasMoments(asked, began));
+            await().atMost(PATIENCE).until(() -> hasMoments(asked, began));
+            ledger.awaitMore(200);
             killedAt = System.currentTimeMillis();
             int groups = groups(asked);
             int split = random.nextInt(groups);
@@ -83,10 +84,10 @@ class RecoveryProcessTest {
                                     .statusCode()
                             == 202);
             killed.kill();
-            int written = ledger.size();
+            ledger.awaitMore(200);
             await().atMost(PATIENCE).ignoreExceptions().until(() -> groups(asked) > groups);
             long splitAt = System.currentTimeMillis();
-            await().atMost(PATIENCE).until(() -> ledger.size() > written + 200 && hasMoments(asked, splitAt));
+            await().atMost(PATIENCE).until(() -> hasMoments(asked, splitAt));
             ledAgainAt = System.currentTimeMillis();
         }
         long ended = System.currentTimeMillis();

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.Slow;
 import dev.tepui.storage.property.Seed;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -40,8 +39,7 @@ class SplitGroupsTest {
             pool.createTable();
             AscendingWriter writer = new AscendingWriter(pool.nodes).start();
             for (int round = 0; round < ROUNDS; round++) {
-                int moment = writer.last() + random.nextInt(300);
-                await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> writer.last() >= moment);
+                writer.awaitMore(random.nextInt(300));
                 int groups = pool.groups();
                 long began = System.nanoTime();
                 split(pool, random.nextInt(groups));
@@ -58,8 +56,7 @@ class SplitGroupsTest {
                         "round %d: %d groups after %d ms, %d died%n",
                         round, groups + 1, (System.nanoTime() - began) / 1_000_000, dying);
                 pool.nodes.forEach(pool::awaitReady);
-                int before = writer.last();
-                await().atMost(PATIENCE).until(() -> writer.last() > before + 50);
+                writer.awaitMore(50);
                 writer.check(pool.nodes.get(random.nextInt(ZONES)), true);
             }
             writer.stop();

@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.WritePacer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -34,6 +35,7 @@ final class TimedLedger implements AutoCloseable {
     private final int round;
     private final Map<String, List<Write>> writes = new ConcurrentHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final WritePacer pacer = new WritePacer();
     private volatile boolean stopped;
 
     /** Writes items that no other round has written. */
@@ -51,6 +53,7 @@ final class TimedLedger implements AutoCloseable {
         int turn = writer;
         int generation = 0;
         for (int n = 0; !stopped; n++) {
+            pacer.awaitTurn();
             // Rotate over several items, so that some are not written for a while.
             String item = writer + "-" + round + "-" + generation + "-" + n % 5;
             String value = "v" + n;
@@ -97,6 +100,12 @@ final class TimedLedger implements AutoCloseable {
     /** Returns the number of writes. */
     int size() {
         return writes.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Waits until the given number of further writes has ended. */
+    void awaitMore(int count) {
+        int enough = size() + count;
+        pacer.awaitAtFullSpeed(() -> size() >= enough);
     }
 
     /** Stops the writers. */

@@ -3,9 +3,14 @@ package dev.tepui.storage.group.statemachine;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
+import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Checks that a replica's state does not overlap another group in the same store. Invariant: no two replicas in a store
@@ -39,7 +44,7 @@ final class ColocatedGroups {
                         + " of " + split.index();
             }
         }
-        for (int other = 1; other < GroupLayout.GROUPS_MAX; other++) {
+        for (int other : storedGroups(store)) {
             if (other != group && AppliedPosition.of(store, other).index() > 0) {
                 String conflict = conflict(HashOwnership.of(store, new Shard(other, 0, -1)), group, index);
                 if (conflict != null) {
@@ -48,6 +53,18 @@ final class ColocatedGroups {
             }
         }
         return null;
+    }
+
+    /** Returns the groups with a replica in the store. Group 0 is left out, because no split creates it. */
+    private static Set<Integer> storedGroups(ReadView store) {
+        Set<Integer> groups = new TreeSet<>();
+        try (Cursor cursor =
+                store.scan(Family.META, StoreLayout.applied(1), StoreLayout.applied(GroupLayout.GROUPS_MAX), true)) {
+            while (cursor.next()) {
+                groups.add(StoreLayout.groupOfReplicaKey(cursor.key()));
+            }
+        }
+        return groups;
     }
 
     private static String conflict(HashOwnership other, int group, long index) {

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.statemachine;
 
 import dev.tepui.storage.group.statemachine.state.RequiredHashes;
 import dev.tepui.storage.model.command.Command;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
@@ -17,8 +18,7 @@ final class WrittenHashes {
     private static final int SIZE = 512;
     private static final int NONE = -1;
 
-    private final AtomicIntegerArray last =
-            new AtomicIntegerArray(IntStream.generate(() -> NONE).limit(SIZE).toArray());
+    private final AtomicIntegerArray last = new AtomicIntegerArray(none());
     private int commands;
     private int hashes;
 
@@ -36,5 +36,11 @@ final class WrittenHashes {
                 .filter(hash -> hash != NONE)
                 .boxed()
                 .toList();
+    }
+
+    private static int[] none() {
+        int[] hashes = new int[SIZE];
+        Arrays.fill(hashes, NONE);
+        return hashes;
     }
 }

@@ -2,6 +2,7 @@ package dev.tepui.storage.model.encoding;
 
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.item.Bytes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
@@ -466,6 +467,11 @@ public final class StoreLayout {
     /** META: the marker of a group that a split created and that still must be bootstrapped. */
     public static byte[] bootstrap(int group) {
         return ofReplica(group, BOOTSTRAP);
+    }
+
+    /** Returns the group of a key in META. */
+    public static int groupOfReplicaKey(byte[] key) {
+        return ByteBuffer.wrap(key).getInt(1);
     }
 
     private static byte[] ofReplica(int group, int what) {

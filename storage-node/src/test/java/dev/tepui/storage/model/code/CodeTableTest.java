@@ -7,8 +7,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import dev.tepui.storage.MainClasses;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -29,9 +28,7 @@ class CodeTableTest {
     private static final Set<String> IN_MEMORY = Set.of("ContentCoding", "LogStore", "RocksStore");
 
     private static final Pattern BY_POSITION = Pattern.compile("[.:]ordinal\\b|values\\(\\)\\[");
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.tepui.storage");
+    private static final JavaClasses CLASSES = MainClasses.ALL;
 
     private enum Colour {
         RED,

@@ -151,7 +151,7 @@ class CommitProtocolTest {
 
         @Override
         public void checkEnd() {
-            world.settle();
+            world.settle(() -> clients.stream().allMatch(client -> client.heard != null || client.failure != null));
             check();
             long added = Math.min(
                     most,

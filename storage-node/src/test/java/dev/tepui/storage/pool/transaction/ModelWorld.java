@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -324,9 +325,9 @@ final class ModelWorld {
     }
 
     /** Runs without further faults until no transaction is unfinished. */
-    void settle() {
+    void settle(BooleanSupplier clientsHaveResults) {
         faultsLeft = 0;
-        for (int round = 0; round < 4; round++) {
+        for (int round = 0; round < 4 && !(isIdle() && clientsHaveResults.getAsBoolean()); round++) {
             if (planned != null) {
                 split();
             }
@@ -342,6 +343,13 @@ final class ModelWorld {
     }
 
     /** Delivering messages may add new ones. */
+    private boolean isIdle() {
+        return planned == null
+                && next == null
+                && messages.stream().noneMatch(message -> message.fate == Fate.SENT)
+                && !hasUnfinished();
+    }
+
     private void deliverAll() {
         for (int i = 0; i < messages.size(); i++) {
             if (messages.get(i).fate == Fate.SENT) {

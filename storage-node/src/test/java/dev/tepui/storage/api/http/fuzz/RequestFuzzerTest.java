@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.Slow;
 import dev.tepui.storage.api.http.RawConnection;
 import dev.tepui.storage.api.http.RawConnection.Response;
 import dev.tepui.storage.api.http.TestServer;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @Independent
 class RequestFuzzerTest {
-    private static final int REQUESTS = Integer.getInteger("fuzz.requests", 50_000);
+    private static final int REQUESTS =
+            Integer.getInteger("fuzz.requests", Boolean.getBoolean(Slow.PROPERTY) ? 200_000 : 20_000);
 
     /** The server is replaced after this many requests, so that its state stays small. */
     private static final int REQUESTS_PER_SERVER = 10_000;

@@ -329,7 +329,7 @@ class RocksStoreTest {
         Files.createSymbolicLink(directory.resolve("FORMAT.new"), Path.of("/proc/sys/kernel/ostype"));
         assertThatThrownBy(() -> RocksStore.open(directory, SMALL))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("AccessDenied");
+                .hasMessageContaining("permission denied");
     }
 
     @Test
