@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,8 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the operator generates client access keys, writes them to Secrets, and never loses them by accident. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class AccessProcessTest {
     private static final String SECRETS = "/api/v1/namespaces/shop/secrets/";

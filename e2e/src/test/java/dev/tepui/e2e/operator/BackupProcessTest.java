@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests backups, backup schedules and restores, with the operator running against a Kubernetes API and a fake pool. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class BackupProcessTest {
     private static final String BACKUPS = "/apis/tepui.dev/v1alpha1/namespaces/shop/backups/";

@@ -6,8 +6,6 @@ import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operator in clusters with a service mesh, or with a StatefulSet controller that replaces no unready pod. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class ClusterVariantsProcessTest {
     private static final String POLICY = "/apis/networking.k8s.io/v1/namespaces/shop/networkpolicies/default-members";

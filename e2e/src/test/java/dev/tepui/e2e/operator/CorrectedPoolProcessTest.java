@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,8 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a pool's spec can be corrected until the pool is bootstrapped, but not afterwards. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(600)
 class CorrectedPoolProcessTest {
     private static final String SETS = "/apis/apps/v1/namespaces/" + NAMESPACE + "/statefulsets";

@@ -10,9 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.pool.FakePool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the operator with a GitOps tool that continuously applies and diffs manifests: drift, health reporting, and
  * changes by other actors.
  */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(600)
 class GitOpsProcessTest {
     private static final ObjectMapper YAML = new YAMLMapper();

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.operator.ProvisioningClient.Response;
 import dev.tepui.e2e.pool.FakePool;
 import java.io.IOException;
@@ -23,8 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the operator manages the indexes of tables in use, changed by manifest or by UpdateTable. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class GlobalIndexProcessTest {
     private static final String MANIFEST = """

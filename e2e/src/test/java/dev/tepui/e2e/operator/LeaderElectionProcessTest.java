@@ -3,8 +3,6 @@ package dev.tepui.e2e.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,8 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that an operator with leader election starts reconciling once it holds the lease. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class LeaderElectionProcessTest {
     private static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/shop/leases/tables";

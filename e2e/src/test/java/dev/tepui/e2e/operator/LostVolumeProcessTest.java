@@ -7,8 +7,6 @@ import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests member volumes: volume expansion, and a volume that is stranded on a deleted node. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class LostVolumeProcessTest {
     private static final String CORE = "/api/v1/namespaces/" + NAMESPACE;

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.pool.FakePool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the operator process over a pool's lifecycle, including deletion, rejected changes and data loss. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(600)
 class OperatorProcessTest {
     private static final AtomicInteger NAMESPACES = new AtomicInteger();

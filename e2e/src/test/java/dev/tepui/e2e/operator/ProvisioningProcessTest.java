@@ -10,8 +10,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.Trust;
 import dev.tepui.e2e.operator.ProvisioningClient.Response;
 import java.io.IOException;
@@ -39,8 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the operator's HTTP endpoint as storage nodes, the kubelet and Prometheus use it. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class ProvisioningProcessTest {
     private static final ObjectMapper JSON = new ObjectMapper();

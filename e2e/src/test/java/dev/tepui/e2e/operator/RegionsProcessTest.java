@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,8 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the operator handles the regions that pools and tables specify. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class RegionsProcessTest {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -3,8 +3,6 @@ package dev.tepui.e2e.operator;
 import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,8 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests operator startup while requests to the Kubernetes API fail. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class StartupProcessTest {
     private static final String ALL_TABLES = "/apis/tepui.dev/v1alpha1/tables";

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.operator.ProvisioningClient.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,8 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the operator turns UpdateTable, TagResource and UntagResource into changes of Table resources. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class TableChangesProcessTest {
     private static final String MANIFEST = """

@@ -6,16 +6,13 @@ import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the chart's uninstall hook, which removes the operator's finalizers after the operator is deleted. */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(600)
 class UninstallProcessTest {
     private static final String OTHERS = "example.org/others";

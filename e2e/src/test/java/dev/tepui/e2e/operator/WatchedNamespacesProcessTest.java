@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Independent;
-import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that an operator restricted to certain namespaces ignores all others, and also ignores a namespace that another
  * operator has claimed.
  */
-@SystemTest
-@Independent
+@OperatorSuite
 @Timeout(300)
 class WatchedNamespacesProcessTest {
     private static final String CLAIM = """

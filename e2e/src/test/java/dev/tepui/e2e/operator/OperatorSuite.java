@@ -1,0 +1,15 @@
+package dev.tepui.e2e.operator;
+
+import dev.tepui.e2e.Independent;
+import dev.tepui.e2e.SystemTest;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Marks a test class that runs the operator as a process against kube-apiserver, with {@link OperatorUnderTest}. */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@SystemTest
+@Independent
+@interface OperatorSuite {}
