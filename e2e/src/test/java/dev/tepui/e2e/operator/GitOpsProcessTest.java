@@ -79,7 +79,7 @@ class GitOpsProcessTest {
     static void startOperatorAndApplyThePool() throws IOException, InterruptedException {
         operator = new OperatorUnderTest(
                 directory,
-                Map.of("TEPUI_POOL_REFRESH", "250ms", "TEPUI_TABLE_REFRESH", "250ms", "TEPUI_TABLE_RENAMING", "10s"));
+                Map.of("TEPUI_POOL_REFRESH", "50ms", "TEPUI_TABLE_REFRESH", "50ms", "TEPUI_TABLE_RENAMING", "10s"));
         api = operator.api();
         pool = operator.pool();
         newPool = api.apply(POOL, text("gitops/pool.yaml"), AS_TOOL);
