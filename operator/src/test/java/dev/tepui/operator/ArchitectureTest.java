@@ -1,6 +1,7 @@
 package dev.tepui.operator;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -8,6 +9,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures;
+import dev.tepui.operator.observe.RecreatedResources;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Random;
@@ -128,6 +131,17 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.net.http..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void shouldWatchForRecreatedResourcesInEveryReconciler() {
+        classes()
+                .that()
+                .implement(Reconciler.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(RecreatedResources.class)
                 .check(CLASSES);
     }
 

@@ -4,6 +4,7 @@ import static dev.tepui.e2e.operator.OperatorUnderTest.ORDERS;
 import static dev.tepui.e2e.operator.OperatorUnderTest.POOL;
 import static dev.tepui.e2e.operator.OperatorUnderTest.TABLES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -87,6 +88,29 @@ class OperatorProcessTest {
         operator.awaitGone(tablePath);
         operator.awaitGone(poolPath);
         assertThat(pool.tableNames()).isEmpty();
+    }
+
+    /** The operator is still removing the finalizer of the deleted Table when the new one is created. */
+    @Test
+    void shouldReconcileATableThatIsRecreatedDuringItsCleanup() throws Exception {
+        JsonNode deletedUid = api.apply(tablePath, orders).at("/metadata/uid");
+        operator.awaitReady(tablePath);
+        operator.requests()
+                .before(
+                        "PATCH",
+                        tablePath,
+                        () -> assertThatCode(() -> {
+                                    api.mergePatch(tablePath, "{\"metadata\":{\"finalizers\":null}}");
+                                    api.apply(tablePath, orders);
+                                })
+                                .doesNotThrowAnyException());
+
+        api.delete(tablePath);
+
+        await().atMost(Duration.ofSeconds(90))
+                .until(() -> api.get(tablePath).at("/metadata/uid"), uid -> uid.isTextual() && !uid.equals(deletedUid));
+        operator.awaitReady(tablePath);
+        assertThat(pool.tableNames()).containsExactly("orders");
     }
 
     /** A node with too little memory exits immediately, and by then the previous pod would be deleted. */

@@ -114,10 +114,12 @@ public final class StatusApplier {
                 written.getMetadata().getGeneration(), resource.getMetadata().getGeneration());
     }
 
+    /** The UID makes the API server reject the write if the resource has been recreated since it was read. */
     private static ObjectMeta identity(HasMetadata resource) {
         return new ObjectMetaBuilder()
                 .withNamespace(resource.getMetadata().getNamespace())
                 .withName(resource.getMetadata().getName())
+                .withUid(resource.getMetadata().getUid())
                 .build();
     }
 

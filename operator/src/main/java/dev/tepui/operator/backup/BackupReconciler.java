@@ -15,6 +15,7 @@ import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.ObservedBackup;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.BackupDeletion;
@@ -87,7 +88,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
                 .withPrimaryToSecondaryMapper((Backup backup) -> Set.of(poolOf(backup)))
                 .withOnUpdateFilter(new PoolUpdateFilter())
                 .build();
-        return List.of(new InformerEventSource<>(pools, context));
+        return List.of(new InformerEventSource<>(pools, context), new RecreatedResources<>(context));
     }
 
     @Override

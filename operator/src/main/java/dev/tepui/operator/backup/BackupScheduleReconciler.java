@@ -13,6 +13,7 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.ClusterTime;
 import dev.tepui.operator.observe.ObservedSchedule;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.SchedulePlan;
@@ -68,7 +69,10 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
 
     @Override
     public List<EventSource<?, BackupSchedule>> prepareEventSources(EventSourceContext<BackupSchedule> context) {
-        return List.of(scheduledResources(Backup.class, context), scheduledResources(Table.class, context));
+        return List.of(
+                scheduledResources(Backup.class, context),
+                scheduledResources(Table.class, context),
+                new RecreatedResources<>(context));
     }
 
     private static <T extends HasMetadata> EventSource<?, BackupSchedule> scheduledResources(

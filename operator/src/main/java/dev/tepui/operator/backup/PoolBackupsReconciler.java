@@ -10,6 +10,7 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.observe.BackupObserver;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.UnclaimedBackups;
@@ -18,8 +19,10 @@ import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -45,6 +48,11 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
     public PoolBackupsReconciler(BackupObserver observer, BackupSettings settings) {
         this.observer = observer;
         this.settings = settings;
+    }
+
+    @Override
+    public List<EventSource<?, StoragePool>> prepareEventSources(EventSourceContext<StoragePool> context) {
+        return List.of(new RecreatedResources<>(context));
     }
 
     @Override

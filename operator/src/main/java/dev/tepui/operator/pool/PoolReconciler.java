@@ -22,6 +22,7 @@ import dev.tepui.operator.observe.ObservedBootstrap;
 import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolObserver;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.BootstrapCorrection;
@@ -135,7 +136,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                 owned(PodDisruptionBudget.class, context),
                 owned(NetworkPolicy.class, context),
                 owned(StatefulSet.class, context),
-                claims(context));
+                claims(context),
+                new RecreatedResources<>(context));
     }
 
     @Override

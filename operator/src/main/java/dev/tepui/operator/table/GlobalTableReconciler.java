@@ -8,6 +8,7 @@ import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.desired.DesiredRegions;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.observe.ClaimedTables;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.status.Conditions;
@@ -15,12 +16,15 @@ import dev.tepui.operator.status.GlobalTableStatusOf;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,6 +55,11 @@ public class GlobalTableReconciler implements Reconciler<GlobalTable> {
         this.statusApplier = new StatusApplier(clock);
         this.settings = settings;
         this.clock = clock;
+    }
+
+    @Override
+    public List<EventSource<?, GlobalTable>> prepareEventSources(EventSourceContext<GlobalTable> context) {
+        return List.of(new RecreatedResources<>(context));
     }
 
     @Override

@@ -10,13 +10,16 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.nodeclient.RecoveryState;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.TakeoverPlan;
 import dev.tepui.operator.status.Conditions;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -41,6 +44,11 @@ public class PoolRecoveryReconciler implements Reconciler<StoragePool> {
         this.observer = observer;
         this.applier = applier;
         this.clock = clock;
+    }
+
+    @Override
+    public List<EventSource<?, StoragePool>> prepareEventSources(EventSourceContext<StoragePool> context) {
+        return List.of(new RecreatedResources<>(context));
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedTable;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
@@ -142,7 +143,8 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         return List.of(
                 new InformerEventSource<>(pools, context),
                 new InformerEventSource<>(globalTables, context),
-                CredentialsObserver.secretsOfTables(context));
+                CredentialsObserver.secretsOfTables(context),
+                new RecreatedResources<>(context));
     }
 
     @Override
