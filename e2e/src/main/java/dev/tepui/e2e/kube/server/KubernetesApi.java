@@ -92,7 +92,7 @@ public final class KubernetesApi implements AutoCloseable {
     private static Optional<Origin> named() {
         return path("TEPUI_TEST_KUBECONFIG")
                 .map(KubernetesApi::named)
-                .or(() -> path("KUBE_API_TEST_DIR").map(KubernetesApi::started));
+                .or(() -> path("KUBE_API_TEST_DIR").map(binaries -> started(binaries, binaries)));
     }
 
     private static KubernetesApi behindFilters(Origin origin, KubeApiServer.Options options) {
@@ -111,7 +111,7 @@ public final class KubernetesApi implements AutoCloseable {
     /** Holds the single kube-apiserver that this process shares. */
     private static final class Installed {
         private static final Optional<Origin> ORIGIN = KubernetesPrograms.find()
-                .map(KubernetesApi::started)
+                .map(binaries -> started(binaries, KubernetesPrograms.etcdDirectory(binaries)))
                 .map(own -> new Origin(own.description, own.kubeconfig, true, own.collectsGarbage, () -> {}));
 
         static Optional<Origin> origin() {
@@ -206,10 +206,10 @@ public final class KubernetesApi implements AutoCloseable {
         }
     }
 
-    private static Origin started(Path binaries) {
+    private static Origin started(Path binaries, Path etcdDirectory) {
         try {
             Path directory = Files.createTempDirectory("kube-api-test");
-            KubeAPIServer server = new KubeAPIServer(configuration(linked(binaries, directory)));
+            KubeAPIServer server = new KubeAPIServer(configuration(linked(binaries, etcdDirectory, directory)));
             AtomicBoolean stopped = new AtomicBoolean();
             Runnable stop = () -> {
                 if (stopped.compareAndSet(false, true)) {
@@ -238,13 +238,13 @@ public final class KubernetesApi implements AutoCloseable {
     }
 
     /** Links binaries from a flat directory into the layout that the library expects. */
-    private static Path linked(Path binaries, Path directory) throws IOException {
+    private static Path linked(Path binaries, Path etcdDirectory, Path directory) throws IOException {
         if (!Files.exists(binaries.resolve("kube-apiserver"))) {
             return binaries;
         }
         Path folder = Files.createDirectories(directory.resolve("k8s").resolve("1.0.0-linux-amd64"));
         for (String name : BINARIES) {
-            Path binary = binaries.resolve(name);
+            Path binary = (name.equals("etcd") ? etcdDirectory : binaries).resolve(name);
             if (Files.exists(binary)) {
                 Files.createSymbolicLink(folder.resolve(name), binary.toAbsolutePath());
             }

@@ -19,6 +19,11 @@ public final class KubernetesPrograms {
         return Optional.of(directory.resolve("bin")).filter(all -> Files.exists(directory.resolve("complete")));
     }
 
+    /** The directory of the etcd release that kube-apiserver needs, given the result of {@link #find}. */
+    public static Path etcdDirectory(Path binaries) {
+        return binaries.resolveSibling("debian/usr/bin");
+    }
+
     private static Optional<Path> variable(String name) {
         return Optional.ofNullable(System.getenv(name))
                 .filter(value -> !value.isBlank())
