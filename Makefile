@@ -28,7 +28,7 @@ test-unit: ## Run the unit tests, without format and style checks
 test-integration: ## Run the integration tests of the storage node
 	@build/test integration
 
-test-e2e: ## Run the end-to-end tests and the tests of the images
+test-e2e: ## Run the end-to-end tests
 	@build/test e2e
 
 test-one: ## Run one test class or method: T=RouterTest or T='RouterTest#shouldX'

@@ -39,7 +39,7 @@ final class TestReport {
     }
 
     private void add(Element test) {
-        String type = test.getAttribute("classname").replaceFirst("^dev\\.tepui\\.", "");
+        String type = test.getAttribute("classname").replaceAll("^dev\\.tepui\\.|\\(.*\\)$", "");
         secondsByClass.merge(type, Double.parseDouble(test.getAttribute("time").replace(",", "")), Double::sum);
         if (child(test, "failure") != null || child(test, "error") != null) {
             failed++;

@@ -15,8 +15,6 @@
     <vector.instructions>dev/tepui/e2e/bench/FloatLoop.java</vector.instructions>
     <!-- Some tests run storage nodes in their own JVM, which needs the vector module. -->
     <test.jvm.options>--add-modules=jdk.incubator.vector -XX:TieredStopAtLevel=1</test.jvm.options>
-    <!-- How many test classes run at the same time on shared clusters, each on its own. -->
-    <test.clusters>1</test.clusters>
   </properties>
 
   <dependencies>
@@ -448,46 +446,6 @@
                 <arg>--add-modules=jdk.incubator.vector</arg>
                 <arg>-nowarn</arg>
               </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>shared-cluster,kubernetes</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- These tests spend much of their time waiting for elections, probes and reconciles. -->
-            <id>shared-cluster</id>
-            <phase>test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>shared-cluster &amp; (${test.tags})</groups>
-              <properties>
-                <configurationParameters>
-                  junit.jupiter.execution.parallel.mode.classes.default=concurrent
-                  junit.jupiter.execution.parallel.config.fixed.parallelism=${test.clusters}
-                  junit.jupiter.execution.parallel.config.fixed.max-pool-size=${test.clusters}
-                </configurationParameters>
-              </properties>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Runs after the local cluster has stopped, because a small machine cannot run both at once. -->
-            <id>kubernetes</id>
-            <phase>test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>kubernetes &amp; (${test.tags})</groups>
             </configuration>
           </execution>
         </executions>

@@ -13,7 +13,8 @@
 
   <properties>
     <vector.instructions>dev/tepui/storage/group/vector/SimdKernel.java</vector.instructions>
-    <test.jvm.options>--add-modules=jdk.incubator.vector -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=src/test/compiler-directives.json</test.jvm.options>
+    <!-- Vector search is very slow without the optimizing compiler. -->
+    <test.jvm.options>--add-modules=jdk.incubator.vector</test.jvm.options>
   </properties>
 
   <dependencies>

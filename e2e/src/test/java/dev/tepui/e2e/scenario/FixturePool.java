@@ -25,17 +25,24 @@ final class FixturePool<T extends AutoCloseable> {
      */
     T lease(ExtensionContext test) {
         test.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(this, pool -> (AutoCloseable) this::closeIdle);
-        T reused = idle.poll();
-        T fixture = reused == null ? factory.get() : reused;
-        AutoCloseable release = () -> {
-            if (test.getExecutionException().isPresent()) {
-                fixture.close();
-            } else {
-                idle.push(fixture);
-            }
-        };
+        T fixture = take();
+        AutoCloseable release =
+                () -> release(fixture, test.getExecutionException().isEmpty());
         test.getStore(NAMESPACE).put(new Object(), release);
         return fixture;
+    }
+
+    T take() {
+        T reused = idle.poll();
+        return reused == null ? factory.get() : reused;
+    }
+
+    void release(T fixture, boolean testPassed) throws Exception {
+        if (testPassed) {
+            idle.push(fixture);
+        } else {
+            fixture.close();
+        }
     }
 
     private void closeIdle() throws Exception {

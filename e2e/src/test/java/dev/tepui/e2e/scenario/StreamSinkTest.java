@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.StreamSinkStatus;
+import dev.tepui.e2e.SystemTest;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -34,6 +35,7 @@ class StreamSinkTest {
     private static final int MANY = 150;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
+    @SystemTest
     @ClusterTest
     void shouldDeliverEveryChangeWhileAZoneAndTheReceiverFail(TestCluster cluster) throws InterruptedException {
         String name = cluster.uniqueName("sunk");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.TimeToLiveStatus;
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.StreamReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,7 @@ class TimeToLiveTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
+    @SystemTest
     @ClusterTest
     void shouldDeleteExpiredItemsOnceWhileAZoneFails(TestCluster cluster) {
         String name = cluster.uniqueName("expiring");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The drill of a namespace deletion: all members get SIGTERM under writes, and only the object store remains. */
+@SystemTest
 @Independent
 class OrderlyShutdownProcessTest {
     private static final long SECOND_MILLIS = 1_000;

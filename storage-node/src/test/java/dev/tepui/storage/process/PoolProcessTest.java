@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -114,6 +115,7 @@ class PoolProcessTest {
         await().atMost(PATIENCE).untilAsserted(() -> writer.check(nodes.get(2), false));
     }
 
+    @SystemTest
     @Test
     void shouldSplitAndMoveGroupsToANewCellWhileNodesOfBothCrash() throws Exception {
         pool.createTable();

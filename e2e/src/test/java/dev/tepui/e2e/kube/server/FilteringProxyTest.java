@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.tepui.e2e.kube.api.KubeApiServer;
-import io.fabric8.kubeapitest.cert.CertManager;
+import dev.tepui.e2e.pool.SelfSignedCertificate;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -91,7 +91,8 @@ class FilteringProxyTest {
     /** A client needs only the address of the proxy. */
     @Test
     void shouldPresentTheCertificateAndTokenOfTheKubeconfig(@TempDir Path directory) throws Exception {
-        new CertManager(directory.toString()).createCertificatesIfNeeded();
+        SelfSignedCertificate.createIn(directory.resolve("apiserver"), List.of("ip:127.0.0.1"));
+        SelfSignedCertificate.createIn(directory.resolve("client"), List.of("dns:client"));
         HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.setHttpsConfigurator(askingForCertificates(
                 SSLUtils.sslContext(config(directory, "apiserver", "client").build())));
@@ -118,7 +119,7 @@ class FilteringProxyTest {
                     http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
 
             assertThat(response.statusCode()).isEqualTo(418);
-            assertThat(response.body()).contains("CN=kubeapitest").endsWith(" Bearer secret /apis?labelSelector=a%3Db");
+            assertThat(response.body()).contains("CN=members").endsWith(" Bearer secret /apis?labelSelector=a%3Db");
             assertThat(seen).containsExactly("GET /apis");
         } finally {
             server.stop(0);
@@ -127,9 +128,10 @@ class FilteringProxyTest {
 
     private static ConfigBuilder config(Path directory, String own, String trusted) {
         return new ConfigBuilder(Config.empty())
-                .withClientCertFile(directory.resolve(own + ".crt").toString())
-                .withClientKeyFile(directory.resolve(own + ".key").toString())
-                .withCaCertFile(directory.resolve(trusted + ".crt").toString());
+                .withClientCertFile(directory.resolve(own + "/tls.crt").toString())
+                .withClientKeyFile(directory.resolve(own + "/tls.key").toString())
+                .withClientKeyAlgo("EC")
+                .withCaCertFile(directory.resolve(trusted + "/ca.crt").toString());
     }
 
     private static HttpsConfigurator askingForCertificates(SSLContext context) {

@@ -3,7 +3,6 @@ package dev.tepui.storage.group.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.model.index.Distance;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
@@ -11,7 +10,6 @@ import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-@Independent
 class FloatPassTest {
     private static final int COUNT = 40;
     private static final Kernel[] KERNELS = {Kernel.wide(), new ScalarKernel()};

@@ -3,7 +3,6 @@ package dev.tepui.storage.group.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.Slow;
 import dev.tepui.storage.group.encryption.DataKey;
 import dev.tepui.storage.group.encryption.KeyName;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saves one HNSW index, restarts on its file, and compares searches with a full scan of the store. */
-@Independent
 @Timeout(300)
 class HnswCacheTest {
     private static final int INDEX = 5;

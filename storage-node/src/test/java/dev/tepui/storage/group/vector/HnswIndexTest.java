@@ -2,7 +2,6 @@ package dev.tepui.storage.group.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.group.store.memory.MemoryStore;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the results of HNSW searches with a full scan of the store. */
-@Independent
 @Timeout(300)
 class HnswIndexTest {
     private static final int INDEX = 5;

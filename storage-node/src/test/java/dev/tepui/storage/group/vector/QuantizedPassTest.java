@@ -2,7 +2,6 @@ package dev.tepui.storage.group.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.model.index.Distance;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
@@ -10,7 +9,6 @@ import dev.tepui.storage.property.Seed;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-@Independent
 class QuantizedPassTest {
     private static final Kernel[] KERNELS = {Kernel.wide(), new ScalarKernel()};
     private static final int[] DIMENSIONS = {1, 2, 3, 31, 32, 33, 64, 100, 767, 4_096};

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
@@ -216,6 +217,7 @@ class CommitProtocolTest {
         explore("one transaction of three groups", 1_000, () -> world(3, 1, 1).client("client"));
     }
 
+    @SystemTest
     @Test
     void shouldIsolateTwoTransactions() {
         explore("two transactions", 5_000, () -> world(2, 1, 1).client("a").clientFromTheEnd("b"));
