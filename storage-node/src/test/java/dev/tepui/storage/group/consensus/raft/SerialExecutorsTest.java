@@ -57,7 +57,11 @@ class SerialExecutorsTest {
 
     @Test
     void shouldKeepLanesIndependentAndContinueAfterAFailure() throws Exception {
-        Executor blocked = lanes.next();
+        // With the default handler, Awaitility would fail any other test that is waiting at the time.
+        CompletableFuture<Throwable> reported = new CompletableFuture<>();
+        Thread.Builder threads = Thread.ofPlatform().uncaughtExceptionHandler((thread, e) -> reported.complete(e));
+        SerialExecutors reporting = new SerialExecutors(threads::start);
+        Executor blocked = reporting.next();
         CountDownLatch free = new CountDownLatch(1);
         CompletableFuture<Void> first = CompletableFuture.runAsync(
                 () -> {
@@ -68,13 +72,14 @@ class SerialExecutorsTest {
                     }
                 },
                 blocked);
-        CompletableFuture.runAsync(() -> {}, lanes.next()).get(30, TimeUnit.SECONDS);
+        CompletableFuture.runAsync(() -> {}, reporting.next()).get(30, TimeUnit.SECONDS);
         assertThat(first).isNotDone();
         blocked.execute(() -> {
             throw new IllegalStateException("provoked by a test");
         });
         free.countDown();
         CompletableFuture.runAsync(() -> {}, blocked).get(30, TimeUnit.SECONDS);
+        assertThat(reported.get(30, TimeUnit.SECONDS)).hasMessage("provoked by a test");
     }
 
     /** Simulates a container at its thread limit. */
