@@ -179,7 +179,8 @@ public final class ChildProcess {
 
     private void signal(String name) {
         try {
-            new ProcessBuilder("kill", "-" + name, Long.toString(pid()))
+            // The shell's built-in command, because a minimal system has no kill binary.
+            new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid())
                     .inheritIO()
                     .start()
                     .waitFor();

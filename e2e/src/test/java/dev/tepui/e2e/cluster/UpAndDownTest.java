@@ -84,6 +84,7 @@ class UpAndDownTest {
         assertThat(family()).isEmpty();
     }
 
+    @SystemTest
     @Test
     void shouldLeaveNoProcessBehindWhenInterruptedWhileStarting() throws Exception {
         Path output = home.resolve("output");
@@ -91,7 +92,7 @@ class UpAndDownTest {
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> Files.readString(output).contains("Starting controllers"));
 
-        new ProcessBuilder("kill", "-INT", Long.toString(up.pid())).start().waitFor();
+        new ProcessBuilder("sh", "-c", "kill -INT " + up.pid()).start().waitFor();
 
         assertThat(up.waitFor(2, TimeUnit.MINUTES)).isTrue();
         assertThat(up.exitValue()).isNotZero();

@@ -16,6 +16,8 @@ import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -44,6 +46,8 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 class LambdaFunctionsTest {
     private static final ProjectFiles PROJECT = ProjectFiles.find();
     private static final String RUNTIME_API = "AWS_LAMBDA_RUNTIME_API";
+    private static final String NATIVE_LIBRARY =
+            "com.amazonaws.services.lambda.runtime.api.client.runtimeapi.NativeClient.JNI";
 
     @TempDir
     static Path directory;
@@ -235,6 +239,7 @@ class LambdaFunctionsTest {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "--enable-native-access=ALL-UNNAMED",
+                "-D" + NATIVE_LIBRARY + "=" + extractNativeLibrary(table.directory()),
                 "-cp",
                 Applications.classPath(),
                 AWSLambda.class.getName(),
@@ -245,6 +250,20 @@ class LambdaFunctionsTest {
                 table.directory(),
                 logFile(table)));
         return instances.getLast();
+    }
+
+    /** The client would extract its library to a fixed path in /tmp, where another user's copy may be. */
+    private static Path extractNativeLibrary(Path into) {
+        String architecture = System.getProperty("os.arch").equals("aarch64") ? "aarch_64" : "x86_64";
+        Path library = into.resolve("libaws-lambda-jni.linux-" + architecture + ".so");
+        try (InputStream content = AWSLambda.class.getResourceAsStream("/jni/" + library.getFileName())) {
+            if (!Files.exists(library)) {
+                Files.copy(content, library);
+            }
+            return library.toAbsolutePath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void routeTo(int... members) {
