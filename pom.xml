@@ -348,7 +348,6 @@
                   <version>${palantir.java.format.version}</version>
                   <formatJavadoc>true</formatJavadoc>
                 </palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>

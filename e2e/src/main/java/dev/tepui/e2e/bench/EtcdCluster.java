@@ -1,5 +1,6 @@
 package dev.tepui.e2e.bench;
 
+import dev.tepui.e2e.process.CacheDirectory;
 import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.process.Ports;
@@ -54,8 +55,8 @@ final class EtcdCluster {
      */
     static Path binary() {
         Map<String, String> environment = System.getenv();
-        String cache = environment.getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
-        String installed = environment.getOrDefault("TEPUI_KUBERNETES", cache + "/tepui/kubernetes") + "/bin";
+        String installed = environment.getOrDefault(
+                        "TEPUI_KUBERNETES", CacheDirectory.resolve("kubernetes").toString()) + "/bin";
         return Stream.concat(
                         Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)), Stream.of(installed))
                 .map(each -> Path.of(each, NAME).toAbsolutePath())

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.application;
 
+import dev.tepui.e2e.process.CacheDirectory;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.nio.file.Path;
@@ -20,9 +21,7 @@ public final class Python {
 
     /** Returns the interpreter, or empty if there is none. Runs the candidates to check them. */
     public static Optional<String> find() {
-        String cache = Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-                .orElseGet(() -> System.getProperty("user.home") + "/.cache");
-        return Stream.of("python3", cache + "/tepui/python/bin/python3")
+        return Stream.of("python3", CacheDirectory.resolve("python/bin/python3").toString())
                 .filter(name -> ExternalCommand.isInstalled(name)
                         || Path.of(name).toFile().canExecute())
                 .map(name -> new ExternalCommand(name, Map.of(), Path.of(".")).run(List.of("-c", PATH_OF_SDK)))

@@ -36,6 +36,7 @@ public final class Bank implements AutoCloseable {
     private final BankHistory books = new BankHistory();
     private final String table;
     private final Clients clients;
+    private final Runnable awaitTurn;
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicInteger totals = new AtomicInteger();
     private volatile boolean stopped;
@@ -47,8 +48,10 @@ public final class Bank implements AutoCloseable {
      *     record only one. The bank itself retries transactions with the same token
      * @param table an empty table with the partition key {@code pk} (S)
      * @param seed the seed that determines the clients' operations, but not their timing
+     * @param awaitTurn blocks until a client may make its next call
      */
-    public Bank(DynamoDbClient client, String table, long seed) {
+    public Bank(DynamoDbClient client, String table, long seed, Runnable awaitTurn) {
+        this.awaitTurn = awaitTurn;
         this.table = table;
         clients = new Clients(new Requests(client, table), books);
         clients.open();
@@ -78,6 +81,7 @@ public final class Bank implements AutoCloseable {
                 books.recordAnomaly(name + " met " + e);
             }
             LockSupport.parkNanos(pause.toNanos());
+            awaitTurn.run();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.e2e.bank;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.project.ProjectFiles;
@@ -56,7 +57,7 @@ class BankTest {
     @Test
     void shouldReportNoAnomalyOnAHealthyPool() throws InterruptedException {
         String table = createTable("healthy");
-        try (Bank bank = new Bank(client, table, seed())) {
+        try (Bank bank = new Bank(client, table, seed(), () -> {})) {
             awaitTransfers(bank);
             bank.writeToEveryAccount(client, PATIENCE);
 
@@ -68,12 +69,13 @@ class BankTest {
         }
     }
 
+    @SystemTest
     @ParameterizedTest
     @EnumSource
     void shouldDetectTornTransactions(TornClient.Flaw flaw) throws InterruptedException {
         String table = createTable(flaw.name());
         DynamoDbClient torn = new TornClient(client, flaw);
-        try (Bank bank = new Bank(torn, table, seed())) {
+        try (Bank bank = new Bank(torn, table, seed(), () -> {})) {
             awaitTransfers(bank);
 
             List<String> findings = bank.audit();

@@ -2,7 +2,6 @@ package dev.tepui.e2e.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.server.KubernetesApi;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * release sets and the next omits could remain or cause the upgrade to be rejected.
  */
 @SystemTest
-@Independent
 @Timeout(300)
 class ChartUpgradeTest {
     /** The values files for which the crds module keeps golden output. */

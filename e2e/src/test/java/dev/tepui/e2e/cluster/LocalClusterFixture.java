@@ -98,7 +98,8 @@ public final class LocalClusterFixture implements BeforeAllCallback, AfterAllCal
         }
         JavaProgram program = new JavaProgram(
                 List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
-                System.getProperty("java.class.path"),
+                // FakeNode needs only the JDK, and starts faster without the libraries.
+                project.root().resolve("e2e/target/test-classes").toString(),
                 List.of(FakeNode.class.getName()));
         LocalImages images = new LocalImages(Map.of(STAND_IN_IMAGE, program));
         return change.apply(new LocalClusterOptions(at, project, images, false, 0, List.of(), line -> {}));

@@ -63,7 +63,7 @@ class GitOpsProcessTest {
     /** The operator also patches to remove its finalizer from a deleted object. */
     private static final String FINALIZERS_OF = "PATCH /apis/tepui.dev/v1alpha1/namespaces/shop/";
 
-    /** The test triggers one reconcile every 50 ms. */
+    private static final String REFRESH = Boolean.getBoolean(Slow.PROPERTY) ? "50ms" : "250ms";
     private static final int RECONCILES = Boolean.getBoolean(Slow.PROPERTY) ? 1_000 : 30;
 
     @TempDir
@@ -79,7 +79,7 @@ class GitOpsProcessTest {
     static void startOperatorAndApplyThePool() throws IOException, InterruptedException {
         operator = new OperatorUnderTest(
                 directory,
-                Map.of("TEPUI_POOL_REFRESH", "50ms", "TEPUI_TABLE_REFRESH", "50ms", "TEPUI_TABLE_RENAMING", "10s"));
+                Map.of("TEPUI_POOL_REFRESH", REFRESH, "TEPUI_TABLE_REFRESH", REFRESH, "TEPUI_TABLE_RENAMING", "10s"));
         api = operator.api();
         pool = operator.pool();
         newPool = api.apply(POOL, text("gitops/pool.yaml"), AS_TOOL);

@@ -1,6 +1,5 @@
 package dev.tepui.e2e.operator;
 
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.SystemTest;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -11,5 +10,4 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @SystemTest
-@Independent
 @interface OperatorSuite {}

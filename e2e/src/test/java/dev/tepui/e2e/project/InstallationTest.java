@@ -2,7 +2,6 @@ package dev.tepui.e2e.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.server.KubernetesApi;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the manual's install, upgrade and uninstall commands with Helm against a real API server. */
 @SystemTest
-@Independent
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class InstallationTest {
     private static final String PAGE = "docs/install.md";

@@ -34,6 +34,7 @@ final class BankWatch implements AutoCloseable {
     private final TestCluster cluster;
     private final String table;
     private final DynamoDbClient client;
+    private final LoadPacer pacer = new LoadPacer();
     private final Bank bank;
 
     /** Creates the table and starts the bank; {@code seed} determines what its clients do. */
@@ -43,14 +44,14 @@ final class BankWatch implements AutoCloseable {
         cluster.apply(Manifests.table(table));
         cluster.awaitReady(table);
         client = DynamoDbClients.withoutRetries(cluster.endpoint(), RESPONSE_WITHIN);
-        bank = new Bank(client, table, seed);
+        bank = new Bank(client, table, seed, pacer::awaitTurn);
     }
 
     /** Waits until many more transfers have completed and the accounts have been summed again. */
     void awaitMoreTransfers() {
         int transfers = bank.transfers() + MANY;
         int totals = bank.totals();
-        awaitThat("transfers continue", () -> bank.transfers() >= transfers && bank.totals() > totals);
+        pacer.awaitAtFullSpeed("transfers continue", () -> bank.transfers() >= transfers && bank.totals() > totals);
     }
 
     /** Waits until the condition holds. */

@@ -38,8 +38,7 @@ class ConcurrentSettingsTest {
                     .updateTimeToLive(request -> request.tableName(table)
                             .timeToLiveSpecification(
                                     wanted -> wanted.attributeName("expires").enabled(true)));
-            await().atMost(TwoRegions.PATIENCE)
-                    .until(() -> JoinedPools.REGIONS.stream().allMatch(region -> writes.done(region) > WRITES));
+            writes.awaitMore(WRITES);
             writes.stop();
             regions.pools().heal();
             Instant mended = Instant.now();

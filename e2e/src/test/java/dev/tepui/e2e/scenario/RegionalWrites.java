@@ -60,6 +60,7 @@ final class RegionalWrites implements AutoCloseable {
         private void run() {
             int turn = number;
             for (int n = 1; !stopped; n++) {
+                pacer.awaitTurn();
                 if (!write(clients.get(turn % clients.size()), region + " " + n)) {
                     turn++;
                 }
@@ -101,6 +102,7 @@ final class RegionalWrites implements AutoCloseable {
     private final List<DynamoDbClient> clients = new ArrayList<>();
     private final List<Writer> writers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final LoadPacer pacer = new LoadPacer();
     private volatile boolean stopped;
 
     /** Starts writing. The seed determines the operations, but not their timing. */
@@ -143,8 +145,15 @@ final class RegionalWrites implements AutoCloseable {
         client.transactWriteItems(request -> request.transactItems(puts));
     }
 
-    /** How many writes a region has acknowledged. */
-    int done(String region) {
+    /** Writes at full speed until each region has acknowledged {@code writes} more writes; see {@link LoadPacer}. */
+    void awaitMore(int writes) {
+        for (String region : JoinedPools.REGIONS) {
+            int enough = done(region) + writes;
+            pacer.awaitAtFullSpeed(writes + " more writes in " + region, () -> done(region) >= enough);
+        }
+    }
+
+    private int done(String region) {
         return writers.stream()
                 .filter(writer -> writer.region.equals(region))
                 .mapToInt(writer -> writer.done.get())

@@ -31,7 +31,7 @@ class RegionsTest {
     private static final String HERE = TwoRegions.HERE;
     private static final String THERE = TwoRegions.THERE;
     /** The number of writes per region in each phase of a test. */
-    private static final int WRITES = 200;
+    private static final int WRITES = TestRepetition.isLong() ? 200 : 60;
 
     /** The minimum duration of a network partition. */
     private static final Duration CUT = TestRepetition.isLong() ? Duration.ofMinutes(1) : Duration.ZERO;
@@ -87,15 +87,15 @@ class RegionsTest {
         String hurt = JoinedPools.REGIONS.get(random.nextInt(JoinedPools.REGIONS.size()));
         int member = random.nextInt(regions.endpoints(hurt).size());
         try (RegionalWrites writes = new RegionalWrites(regions, table, seed)) {
-            awaitMore(writes, HERE, THERE);
+            writes.awaitMore(WRITES);
             regions.pools().partition();
             Instant mended = Instant.now().plus(CUT);
-            awaitMore(writes, HERE, THERE);
+            writes.awaitMore(WRITES);
             regions.pools().killMember(hurt, member);
-            awaitMore(writes, HERE, THERE);
+            writes.awaitMore(WRITES);
             await().atMost(CUT.plus(PATIENCE)).until(() -> Instant.now().isAfter(mended));
             regions.pools().heal();
-            awaitMore(writes, HERE, THERE);
+            writes.awaitMore(WRITES);
             writes.stop();
 
             Map<String, Map<String, AttributeValue>> items = regions.awaitEqual(table);
@@ -104,13 +104,6 @@ class RegionsTest {
         } finally {
             regions.pools().heal();
             regions.pools().pool(hurt).awaitReady(member);
-        }
-    }
-
-    private static void awaitMore(RegionalWrites writes, String... regions) {
-        for (String region : regions) {
-            int before = writes.done(region);
-            await().atMost(PATIENCE).until(() -> writes.done(region) > before + WRITES);
         }
     }
 

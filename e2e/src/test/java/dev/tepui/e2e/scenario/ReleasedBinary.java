@@ -1,5 +1,6 @@
 package dev.tepui.e2e.scenario;
 
+import dev.tepui.e2e.process.CacheDirectory;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.process.MissingPrerequisiteException;
 import dev.tepui.e2e.process.SystemTool;
@@ -17,20 +18,23 @@ final class ReleasedBinary {
     private ReleasedBinary() {}
 
     /**
-     * Checks out a commit into the target directory and builds its storage node. The result is cached until the
-     * directory is cleaned.
+     * Builds the storage node of a commit, unless the {@link CacheDirectory} already has it.
      *
      * @throws MissingPrerequisiteException if the history does not contain that commit
      */
     static ProjectFiles of(String commit) {
         Path root = ProjectFiles.find().root();
         SystemTool.run("git", "-C", root.toString(), "cat-file", "-e", commit + "^{commit}");
-        Path checkout = root.resolve("e2e/target/released").resolve(commit);
-        Path built = checkout.resolve("built");
-        if (!Files.exists(built)) {
+        Path checkout = CacheDirectory.resolve("releases").resolve(commit);
+        if (!Files.exists(checkout)) {
             try {
-                build(root, commit, checkout);
-                Files.createFile(built);
+                // The move is atomic, so other builds on this machine never see an incomplete result.
+                Path incomplete = checkout.resolveSibling(
+                        commit + "-" + ProcessHandle.current().pid());
+                build(root, commit, incomplete);
+                if (!incomplete.toFile().renameTo(checkout.toFile())) {
+                    DirectoryTree.delete(incomplete);
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (MissingPrerequisiteException failed) {

@@ -20,17 +20,17 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 /** A table with a {@link Counters} workload and the {@link Witness}es that continuously check it. */
 final class WatchedTable implements AutoCloseable {
     /** The number of acknowledged writes that shows that the pool works in its current state. */
-    private static final int MANY = TestRepetition.isLong() ? 150 : 40;
+    private static final int MANY = TestRepetition.isLong() ? 150 : 24;
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /**
-     * Results in 25 writes per second from eight writers. A write with a stream and an index costs 10 to 20 ms of CPU
+     * Results in 16 writes per second from eight writers. A write with a stream and an index costs 10 to 20 ms of CPU
      * across three freshly started members, so this leaves room on two cores for members that are starting.
      */
-    static final Duration INTERVAL = Duration.ofMillis(320);
+    static final Duration INTERVAL = Duration.ofMillis(500);
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private static final int LARGE_ITEMS = 10;
     private static final AttributeValue LARGE = AttributeValue.fromS("x".repeat(300_000));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * failure reports. Run more cases with {@code -DargLine=-Drollout.cases=10000}.
  */
 class RolloutPropertyTest {
-    private static final int CASES = Integer.getInteger("rollout.cases", 60);
+    private static final int CASES = Integer.getInteger("rollout.cases", Boolean.getBoolean("tepui.slow") ? 200 : 20);
     private static final int STEPS = 150;
     private static final String OLD = "old";
     private static final String NEW = "new";

@@ -2,6 +2,8 @@ package dev.tepui.storage.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.Independent;
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.partiql.PartiQlRendering;
 import dev.tepui.storage.model.expression.Condition;
@@ -26,9 +28,10 @@ import org.junit.jupiter.api.Timeout;
  * Compares random PartiQL statements with a reference: a SELECT with a filter over a full scan, and a write with the
  * equivalent single-item request. {@code -Dstatements=10000} runs longer.
  */
+@Independent
 @Timeout(600)
 class StatementDifferentialTest {
-    private static final int ROUNDS = Integer.getInteger("statements", 400);
+    private static final int ROUNDS = Integer.getInteger("statements", RandomCases.of(400));
     private static final int PARTITIONS = 3;
     private static final int SORT_KEYS = 5;
 

@@ -2,6 +2,8 @@ package dev.tepui.storage.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.Independent;
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.differential.NaiveTransactions.Outcome;
 import dev.tepui.storage.property.Seed;
@@ -19,9 +21,10 @@ import org.junit.jupiter.api.Timeout;
  * Compares the responses and effects of random transactions with {@link NaiveTransactions}, which runs on a second
  * server. {@code -Dtransactions=10000} runs longer.
  */
+@Independent
 @Timeout(600)
 class TransactionDifferentialTest {
-    private static final int ROUNDS = Integer.getInteger("transactions", 600);
+    private static final int ROUNDS = Integer.getInteger("transactions", RandomCases.of(600));
 
     @AutoClose
     private final TestServer server = new TestServer();

@@ -3,6 +3,7 @@ package dev.tepui.storage.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.Independent;
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.region.RegionPeers;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a global table on two single-node pools in different regions, connected by a link that can be partitioned. */
+@Independent
 @Timeout(180)
 class JoinedRegionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.tepui.storage.Independent;
 import dev.tepui.storage.model.pool.PoolVersion;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a table in place and undoes that, under a client that never retries. */
+@Independent
 @Timeout(240)
 class RestoreInPlaceTest {
     private static final String HOST = "127.59.7.1";

@@ -5,6 +5,7 @@ import static dev.tepui.storage.process.PoolOfProcesses.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.Independent;
 import dev.tepui.storage.group.encryption.PoolSecret;
 import dev.tepui.storage.node.NodeInProcess;
 import io.vertx.core.json.JsonArray;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Enables encryption at rest with a rolling restart while clients write, members lose their volumes and the pool's key
  * is rotated.
  */
+@Independent
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class EncryptedPoolTest {
     private static final String MARKER = "nobody-may-read-this-";

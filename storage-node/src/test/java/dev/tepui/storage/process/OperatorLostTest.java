@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.Independent;
 import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.node.NodeInProcess;
 import io.vertx.core.Vertx;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that applications keep their permissions when the pool loses its operator and a member. The requested table
  * does not exist, which only authorized clients learn.
  */
+@Independent
 @Timeout(180)
 class OperatorLostTest {
     private static final List<String> ADDRESSES = List.of("127.58.0.1", "127.58.0.2", "127.58.0.3");

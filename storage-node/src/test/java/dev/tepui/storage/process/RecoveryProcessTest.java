@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.property.Seed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * restored to random seconds of that period, and each restored table must match the clients' record of that second.
  * {@code -Drecovery.rounds=20} runs 20 rounds.
  */
+@SystemTest
 @Independent
 class RecoveryProcessTest {
     private static final int ROUNDS = Integer.getInteger("recovery.rounds", 1);

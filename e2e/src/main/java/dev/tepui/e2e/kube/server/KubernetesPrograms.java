@@ -1,5 +1,6 @@
 package dev.tepui.e2e.kube.server;
 
+import dev.tepui.e2e.process.CacheDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -12,10 +13,7 @@ public final class KubernetesPrograms {
 
     /** The directory that contains the binaries; empty if they are not installed. */
     public static Optional<Path> find() {
-        Path directory = variable("TEPUI_KUBERNETES")
-                .orElseGet(() -> variable("XDG_CACHE_HOME")
-                        .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
-                        .resolve("tepui/kubernetes"));
+        Path directory = variable("TEPUI_KUBERNETES").orElseGet(() -> CacheDirectory.resolve("kubernetes"));
         return Optional.of(directory.resolve("bin")).filter(all -> Files.exists(directory.resolve("complete")));
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.api.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.dax.RandomDaxClient;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.property.Seed;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * forbidden item or attribute, and forbidden data must not change. Backticks stand for double quotes.
  */
 class PolicyIsolationPropertyTest {
-    private static final int ROUNDS = 80;
+    private static final int ROUNDS = RandomCases.of(80);
     private static final int REQUESTS_PER_ROUND = 25;
 
     private static final String ALLOW_OWN_ITEMS = """

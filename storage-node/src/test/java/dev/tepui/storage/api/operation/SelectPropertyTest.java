@@ -2,6 +2,8 @@ package dev.tepui.storage.api.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.Independent;
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.partiql.PartiQlRendering;
 import dev.tepui.storage.model.expression.Condition;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A SELECT returns exactly the items that match its WHERE clause, regardless of access path and page size. */
+@Independent
 @Timeout(120)
 class SelectPropertyTest {
     private static final String CREATE = "{\"TableName\":\"orders\",\"BillingMode\":\"PAY_PER_REQUEST\","
@@ -44,7 +47,7 @@ class SelectPropertyTest {
     private static final Pattern TOKEN = Pattern.compile("\"NextToken\":\"([^\"]+)\"");
     private static final List<String> PARTITIONS = List.of("a", "ab", "b", "c");
     private static final int ITEMS = 60;
-    private static final int ROUNDS = 600;
+    private static final int ROUNDS = RandomCases.of(600);
 
     private final RandomGenerator random = Seed.random(SelectPropertyTest.class);
     private final Map<Integer, Map<String, AttributeValue>> items = new HashMap<>();

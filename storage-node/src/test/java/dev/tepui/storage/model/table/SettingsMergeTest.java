@@ -2,6 +2,7 @@ package dev.tepui.storage.model.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.ReplicasCodec;
@@ -25,7 +26,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class SettingsMergeTest {
-    private static final int RUNS = 400;
+    private static final int RUNS = RandomCases.of(400);
     private static final int ROUNDS_MAX = 8;
     private static final Throughput UNITS = new Throughput(3, 5);
 

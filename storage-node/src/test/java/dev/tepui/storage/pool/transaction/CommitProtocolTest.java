@@ -231,6 +231,7 @@ class CommitProtocolTest {
                 () -> world(2, 0, 1).clientWithToken("first").clientWithToken("second"));
     }
 
+    @SystemTest
     @Test
     void shouldReadAllOfATransactionOrNothing() {
         explore(

@@ -2,6 +2,8 @@ package dev.tepui.storage.simulation.globaltable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.Independent;
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.globaltable.RegionTable.Version;
 import dev.tepui.storage.simulation.globaltable.RegionTable.Write;
@@ -22,9 +24,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * duplicated and delayed, clocks are hours apart, items expire, and tables are lost and recreated. Afterwards all
  * regions must have the same items, equal to those that a naive evaluation of all writes yields.
  */
+@Independent
 @Timeout(120)
 class GlobalTableTest {
-    private static final int RUNS = Integer.getInteger("simulation.runs", 1_000);
+    private static final int RUNS = Integer.getInteger("simulation.runs", RandomCases.of(1_000));
     private static final int STEPS = 120;
 
     /** Compares field by field, independently of {@code VersionTimestamp}'s own order. */

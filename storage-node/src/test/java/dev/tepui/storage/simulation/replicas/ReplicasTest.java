@@ -5,6 +5,7 @@ import static dev.tepui.storage.model.command.Reply.Rejected.Kind.VALIDATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.property.Seed;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ReplicasTest {
     private static final List<Shard> SHARDS = List.of(new Shard(0, 0, 0x7FFF), new Shard(1, 0x8000, 0xFFFF));
-    private static final int RUNS = Integer.getInteger("simulation.runs", 5);
+    private static final int RUNS = Integer.getInteger("simulation.runs", RandomCases.of(5));
     private static final int SPLITTING_RUNS = (RUNS + 1) / 2;
     private static final int ENTRIES = 400;
     private static final int STEPS = 600;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.OnBothApiServers;
 import dev.tepui.e2e.kube.api.conformance.ApiUnderTest.Response;
 import java.io.IOException;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
  * offline validation in the module {@code crds}, with the message that each file expects.
  */
 @OnBothApiServers
-@Independent
 class CrdFilesTest {
     private static final Path CRDS = Path.of("..", "crds");
     private static final Path FILES = CRDS.resolve("src/test/resources");

@@ -2,7 +2,6 @@ package dev.tepui.e2e.kube.api.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.process.ExternalCommand;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests typical commands against the local API, with the kubectl on the PATH or the one that {@code KUBECTL} names. */
 @SystemTest
-@Independent
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class KubectlTest {
     private static final String KUBECTL = System.getenv().getOrDefault("KUBECTL", "kubectl");

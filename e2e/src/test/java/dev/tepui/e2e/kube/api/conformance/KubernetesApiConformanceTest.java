@@ -2,7 +2,6 @@ package dev.tepui.e2e.kube.api.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Independent;
 import dev.tepui.e2e.OnBothApiServers;
 import java.util.List;
 import java.util.UUID;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
  * Runs the same checks against the local API server and a real one, so that the local one cannot drift from Kubernetes.
  */
 @OnBothApiServers
-@Independent
 class KubernetesApiConformanceTest {
     private static ApiUnderTest api;
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.group.consensus.Replica;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class BrokenConnectionsTest {
     private static final int GROUPS = 3;
-    private static final int ROUNDS = 12;
+    private static final int ROUNDS = RandomCases.of(12);
     private static final int PROPOSALS = 200;
 
     /** One election plus a margin. JRaft's own handling of a closed connection took up to 15 s. */

@@ -2,6 +2,8 @@ package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.Independent;
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.property.Seed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -29,9 +31,10 @@ import org.rocksdb.RocksIterator;
  * all acknowledged data is present, or the log reports the groups that have lost some. {@code -Ddamages=10000} runs
  * longer.
  */
+@Independent
 @Timeout(600)
 class DamagedLogTest {
-    private static final int DAMAGES = Integer.getInteger("damages", 60);
+    private static final int DAMAGES = Integer.getInteger("damages", RandomCases.of(60));
     private static final int WRITES = 80;
     private static final int PAGE = 4096;
     private static final int BLOCK = 32_768;

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.store.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolSecret;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("counts the native handles of the whole process")
 @Timeout(120)
 class RocksStorePropertyTest {
-    private static final int RUNS = 4;
+    private static final int RUNS = RandomCases.of(4);
     private static final int STEPS = 600;
 
     @TempDir
