@@ -118,7 +118,7 @@ class RegionsTest {
         for (String region : JoinedPools.REGIONS) {
             StreamedValues home = reported.get(region);
             writes.acknowledgedOnlyIn(region).forEach((key, values) -> {
-                assertThat(home.of(key)).as("stream records of %s", key).containsSubsequence(values);
+                home.assertContains(key, values);
                 reported.values().forEach(other -> other.assertIsPartOf(home, key));
             });
         }

@@ -40,7 +40,7 @@ final class StreamedValues {
     }
 
     /** The values of an item, excluding deletions. */
-    List<String> of(String key) {
+    private List<String> of(String key) {
         return values.getOrDefault(key, List.of()).stream()
                 .filter(value -> !value.equals(RegionalWrites.NOTHING))
                 .toList();
@@ -48,8 +48,14 @@ final class StreamedValues {
 
     /** Rapid changes of an item may be coalesced, but none may be duplicated or out of order. */
     void assertIsPartOf(StreamedValues home, String key) {
-        assertThat(home.of(key))
-                .as("stream records of %s in the region that writes it", key)
-                .containsSubsequence(of(key));
+        home.assertContains(key, of(key));
+    }
+
+    /** Asserts that the stream has these values of an item in this order, possibly among others. */
+    void assertContains(String key, List<String> expected) {
+        // AssertJ rejects an empty subsequence. An item has no values if they were all coalesced with its deletion.
+        if (!expected.isEmpty()) {
+            assertThat(of(key)).as("stream records of %s", key).containsSubsequence(expected);
+        }
     }
 }
