@@ -229,7 +229,7 @@ class ExportJobTest {
                 Change change = change(keys, id, new Position(index++, 0), moment - 1);
                 changes.get(ARCHIVE.layout().groupOf(change.hash())).add(change);
             }
-            Position upTo = Position.endOf(index);
+            Position upTo = Position.endOf(index - 1);
             for (int group = 0; group < GROUPS; group++) {
                 writers.get(group).changes(last, upTo, moment, changes.get(group));
             }

@@ -12,8 +12,10 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -39,6 +41,9 @@ public final class FlakyGroups implements Groups {
     private final Faults faults;
     private final List<LoggedGroup> groups = new ArrayList<>();
     private final LoggedGroup catalogue;
+    /** A member learns of splits late, but in the order of the catalogue. */
+    private final Queue<GroupLayout.Split> unreported = new ArrayDeque<>();
+
     private Listener listener = (group, table) -> {};
 
     /** Creates empty groups. */
@@ -82,7 +87,8 @@ public final class FlakyGroups implements Groups {
         time.schedule(
                 () -> {
                     inCatalogue(new Command.FinishSplit(split));
-                    time.schedule(() -> report(split), random.nextInt(300));
+                    unreported.add(split);
+                    time.schedule(() -> report(unreported.remove()), random.nextInt(300));
                 },
                 random.nextInt(500));
     }
