@@ -95,7 +95,11 @@ final class WatchedTable implements AutoCloseable {
     /** Waits until the given number of additional writes has been acknowledged. */
     void awaitWrites(int more) {
         int enough = counters.writes() + more;
-        awaitThat("writes continue", () -> counters.writes() >= enough);
+        // The timeout applies to each step, so that it does not depend on the number of writes.
+        while (counters.writes() < enough) {
+            int step = Math.min(enough, counters.writes() + MANY);
+            awaitThat("writes continue", () -> counters.writes() >= step);
+        }
     }
 
     /** The write latencies since the previous call, in microseconds. */
