@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class GitOpsProcessTest {
     private static final String BUDGET = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets/default";
     private static final String SECRETS = "/api/v1/namespaces/shop/secrets";
     private static final String EVENTS = "/api/v1/namespaces/shop/events";
+    private static final String PAUSE = "{\"metadata\":{\"annotations\":{\"tepui.dev/paused\":\"true\"}}}";
     /** These Secrets have random contents that never change. */
     private static final Set<String> MADE_ONCE = Set.of(SECRETS + "/default-admin", SECRETS + "/default-credentials");
     /** Not written by server-side apply: keys and events are created once, and a pod only as a dry run. */
@@ -84,6 +86,16 @@ class GitOpsProcessTest {
         pool = operator.pool();
         newPool = api.apply(POOL, text("gitops/pool.yaml"), AS_TOOL);
         operator.awaitReady(POOL);
+    }
+
+    /** Otherwise the operator would refresh the tables of all earlier tests several times a second. */
+    @AfterEach
+    void pauseTables() throws IOException, InterruptedException {
+        for (JsonNode table : api.get(TABLES.replaceAll("/$", "")).path("items")) {
+            if (!table.at("/metadata/annotations").has("tepui.dev/paused")) {
+                api.mergePatch(TABLES + table.at("/metadata/name").asText(), PAUSE);
+            }
+        }
     }
 
     @AfterAll
@@ -224,7 +236,7 @@ class GitOpsProcessTest {
         apply("paused", table("paused", ""));
         awaitCurrent("paused");
         awaitQuiet("paused");
-        api.mergePatch(TABLES + "paused", "{\"metadata\":{\"annotations\":{\"tepui.dev/paused\":\"true\"}}}");
+        api.mergePatch(TABLES + "paused", PAUSE);
         operator.awaitReason(TABLES + "paused", "Paused", "PausedByAnnotation");
 
         pool.lose("paused");
