@@ -378,44 +378,29 @@ class GitOpsProcessTest {
     /** Manifests as in ACK's documentation, with only the apiVersion changed. */
     @TestFactory
     Stream<DynamicTest> shouldTakeManifestsOfAck() throws Exception {
-        List<Path> files;
-        try (Stream<Path> found = Files.list(RESOURCES.resolve("ack"))) {
-            files = found.sorted().toList();
+        List<AckManifest> manifests = AckManifest.all();
+        assertThat(manifests).isNotEmpty();
+        for (AckManifest manifest : manifests) {
+            apply(manifest.name(), manifest.text());
         }
-        assertThat(files).isNotEmpty();
-        for (Path file : files) {
-            apply(
-                    ackName(file),
-                    Files.readString(file).replace("dynamodb.services.k8s.aws/v1alpha1", "tepui.dev/v1alpha1"));
-        }
-        return files.stream().map(file -> DynamicTest.dynamicTest(ackName(file), () -> shouldServe(file)));
+        return manifests.stream()
+                .map(manifest -> DynamicTest.dynamicTest(manifest.name(), () -> shouldServe(manifest)));
     }
 
-    private static void shouldServe(Path file) throws Exception {
-        String advises = Files.readAllLines(file).get(0).replace("# advises: ", "");
-        JsonNode table = awaitCurrent(ackName(file));
+    private static void shouldServe(AckManifest manifest) throws Exception {
+        String path = TABLES + manifest.name();
+        JsonNode table = awaitCurrent(manifest.name());
 
         assertThat(table.at("/status/tableStatus").asText()).isEqualTo("ACTIVE");
-        assertThat(operator.condition(TABLES + ackName(file), "Ready")
-                        .path("status")
-                        .asText())
+        assertThat(operator.condition(path, "Ready").path("status").asText()).isEqualTo("True");
+        assertThat(operator.condition(path, "ACK.ResourceSynced").path("status").asText())
                 .isEqualTo("True");
-        assertThat(operator.condition(TABLES + ackName(file), "ACK.ResourceSynced")
-                        .path("status")
-                        .asText())
-                .isEqualTo("True");
-        String advice = operator.condition(TABLES + ackName(file), "ACK.Advisory")
-                .path("message")
-                .asText();
+        String advice = operator.condition(path, "ACK.Advisory").path("message").asText();
         List<String> advised = Stream.of(advice.split("\\.( |$)"))
                 .filter(sentence -> !sentence.isEmpty())
                 .map(sentence -> sentence.substring(0, sentence.indexOf(": ")))
                 .toList();
-        assertThat(advised.isEmpty() ? List.of("nothing") : advised).containsExactlyInAnyOrder(advises.split(", "));
-    }
-
-    private static String ackName(Path file) {
-        return "ack-" + file.getFileName().toString().replace(".yaml", "");
+        assertThat(advised).containsExactlyInAnyOrderElementsOf(manifest.advisedFields());
     }
 
     /** Asserts that the table with this ID belongs to the resource and has three items. */
