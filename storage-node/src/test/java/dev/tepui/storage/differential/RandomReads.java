@@ -1,6 +1,7 @@
 package dev.tepui.storage.differential;
 
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.RandomItems;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -13,6 +14,11 @@ final class RandomReads {
     private static final String[] COMPARATORS = {"=", "<", "<=", ">", ">="};
     private static final String[] PATHS = {"a", "b", "A", "aa", "a.a", "a.b", "a[0]", "b[1]", "A.a.b", "a[0].a"};
     private static final String[] TYPES = {"S", "N", "B", "SS", "NS", "BS", "M", "L", "BOOL", "NULL"};
+    /** Dynalite's {@code attribute_type} never matches a value that JavaScript treats as false. */
+    private static final Map<String, AttributeValue> UNTYPED_IN_DYNALITE = Map.of(
+            "S", new AttributeValue.S(""),
+            "B", new AttributeValue.B(new Bytes(new byte[0])),
+            "BOOL", new AttributeValue.Bool(false));
 
     private final Random random;
     private final RandomItems items;
@@ -127,13 +133,17 @@ final class RandomReads {
             case 4 -> path() + " < " + value(values, new AttributeValue.N(items.number()));
             case 5 -> "size(" + path() + ") > " + value(values, new AttributeValue.N(BigDecimal.ONE));
             case 6 -> "contains(" + path() + ", " + value(values, new AttributeValue.S(items.text())) + ")";
-            case 7 ->
-                "attribute_type(" + path() + ", "
-                        + value(values, new AttributeValue.S(TYPES[random.nextInt(TYPES.length)])) + ")";
+            case 7 -> typeTest(values, path(), TYPES[random.nextInt(TYPES.length)]);
             case 8 -> "NOT " + condition(values, depth + 1);
             case 9 -> condition(values, depth + 1) + " AND " + condition(values, depth + 1);
             default -> "(" + condition(values, depth + 1) + " OR " + condition(values, depth + 1) + ")";
         };
+    }
+
+    private static String typeTest(Map<String, AttributeValue> values, String path, String type) {
+        String test = "attribute_type(" + path + ", " + value(values, new AttributeValue.S(type)) + ")";
+        AttributeValue excluded = UNTYPED_IN_DYNALITE.get(type);
+        return excluded == null ? test : "(" + test + " AND " + path + " <> " + value(values, excluded) + ")";
     }
 
     private static String value(Map<String, AttributeValue> values, AttributeValue value) {
