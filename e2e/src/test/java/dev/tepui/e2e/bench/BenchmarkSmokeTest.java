@@ -7,6 +7,7 @@ import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -164,10 +165,12 @@ class BenchmarkSmokeTest {
         assertThat(report(Size.BULK_SMOKE)).contains("| 1,000 | BatchWriteItem |", "| 1,000 | bulk put |");
     }
 
-    /** Runs a benchmark and returns its report. */
+    /** Runs a benchmark on its own targets, because several benchmarks create tables with the same name. */
     private static String report(Size size) throws IOException {
-        String report = BenchmarkMain.run(targets, size);
-        System.out.println(report);
-        return report;
+        try (Targets own = Targets.shared(ProjectFiles.find(), Files.createTempDirectory(work, "own"))) {
+            String report = BenchmarkMain.run(own, size);
+            System.out.println(report);
+            return report;
+        }
     }
 }
