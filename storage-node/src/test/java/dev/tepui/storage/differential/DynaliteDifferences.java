@@ -21,6 +21,7 @@ final class DynaliteDifferences {
             INVALID + "Secondary index \\w+ does not project one or more filter attributes: .*",
             INVALID + "ComparisonOperator \\w+ is not valid for \\w+ AttributeValue type",
             EXPRESSION + "Incorrect operand type .*: ([<>]=?|BETWEEN), operand type: .*",
+            EXPRESSION + "List index is not within the allowable range; .*",
             // Unverified for IN and BETWEEN.
             EXPRESSION + "The first operand must be distinct .* operator: (IN|BETWEEN), .*",
             // Unverified: dynalite accepts REMOVE as an attribute name.
