@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -72,15 +73,15 @@ class UpgradeTest {
             ledger = writes;
             awaitWrites();
 
-            run(LEADER, present);
+            runBesideFirstRelease(LEADER, present);
             awaitKeptBackBy(0, 1);
             assertThatThrownBy(() -> createVectorIndex(clients.get(LEADER)))
                     .hasMessageContaining("when all members of the pool have been upgraded");
-            run(0, present);
+            runBesideFirstRelease(0, present);
             awaitKeptBackBy(1);
-            run(0, released);
+            runBesideFirstRelease(0, released);
             awaitKeptBackBy(0, 1);
-            run(0, present);
+            runBesideFirstRelease(0, present);
             awaitKeptBackBy(1);
             assertThat(version(0).path("current").asInt()).isEqualTo(1);
 
@@ -190,6 +191,22 @@ class UpgradeTest {
     private void run(int member, ProjectFiles program) {
         restart(member, program);
         awaitWrites();
+    }
+
+    /**
+     * Like {@link #run}, while another member runs the first release. If that release connects to a port that is being
+     * closed, it may not connect again for ten minutes. The other members are therefore paused until the port is gone.
+     */
+    private void runBesideFirstRelease(int member, ProjectFiles program) {
+        List<ChildProcess> others = new ArrayList<>(pool.processes());
+        others.remove(member);
+        others.forEach(ChildProcess::pause);
+        try {
+            pool.kill(member);
+        } finally {
+            others.forEach(ChildProcess::resume);
+        }
+        run(member, program);
     }
 
     private void restart(int member, ProjectFiles program) {
