@@ -91,10 +91,10 @@ final class OperatorUnderTest implements AutoCloseable {
         server = TestApiServer.start(KubeApiServer.Options.inMemory().withFilter(requests));
         server.requireNoNodes();
         client = server.client();
-        garbageCollector = server.collectsGarbage() ? Optional.empty() : Optional.of(new GarbageCollector(client));
         api = new ApiClient(
                 Config.fromKubeconfig(server.kubeconfig()).getMasterUrl().replaceAll("/$", ""));
         installDefinitions();
+        garbageCollector = server.collectsGarbage() ? Optional.empty() : Optional.of(new GarbageCollector(client));
         createNamespace(NAMESPACE);
         pool = fakePool(NAMESPACE);
         hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n" + pool.hosts());
@@ -104,14 +104,19 @@ final class OperatorUnderTest implements AutoCloseable {
         process = program.start();
     }
 
+    /**
+     * Installs the CRDs and waits until every kind is served. Until then, kube-apiserver responds with status 429.
+     * Fabric8 then closes the connection, which another thread's request may already be using.
+     */
     private void installDefinitions() throws IOException, InterruptedException {
-        for (String crd : List.of("storagepools", "tables", "globaltables", "backups", "backupschedules")) {
-            String yaml = Files.readString(PROJECT.root().resolve("crds/" + crd + ".tepui.dev-v1.yaml"));
-            api.apply("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + crd + ".tepui.dev", yaml);
+        List<String> kinds = List.of("storagepools", "tables", "globaltables", "backups", "backupschedules");
+        for (String kind : kinds) {
+            String yaml = Files.readString(PROJECT.root().resolve("crds/" + kind + ".tepui.dev-v1.yaml"));
+            api.apply("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + kind + ".tepui.dev", yaml);
         }
-        // A kube-apiserver serves a new kind only after a short delay.
-        for (String path : List.of(POOL.replaceAll("/[^/]+$", ""), TABLES.replaceAll("/$", ""))) {
-            await().atMost(Duration.ofSeconds(60)).until(() -> api.get(path).has("items"));
+        for (String kind : kinds) {
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> api.get("/apis/tepui.dev/v1alpha1/" + kind).has("items"));
         }
     }
 
