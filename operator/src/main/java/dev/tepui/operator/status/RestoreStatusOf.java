@@ -158,8 +158,9 @@ public final class RestoreStatusOf {
     }
 
     private static Fact notBegun(ObservedTable observed, Optional<NodeResponse<TableState>> response) {
-        if (observed.origin().orElse(null) instanceof RestoreOrigin.Unknown(var reason, var message)) {
-            return Fact.isFalse(TYPE, reason, message);
+        // With a record pattern in this condition, javac 21 generates invalid code for the switch below.
+        if (observed.origin().orElse(null) instanceof RestoreOrigin.Unknown unknown) {
+            return Fact.isFalse(TYPE, unknown.reason(), unknown.message());
         }
         return switch (response.orElse(null)) {
             case NodeResponse.NotFound<TableState> missing ->
