@@ -45,6 +45,15 @@ final class SharedCluster implements ParameterResolver {
             System.out.println("end-to-end tests: data and logs of the local cluster are in " + directory);
             LocalCluster cluster = LocalCluster.start(
                     LocalClusterOptions.product(directory, ProjectFiles.find()).with(Applications.images()));
+            return prepare(cluster);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Stops a cluster that does not become ready. It would otherwise take CPU time from all later tests. */
+    private static Running prepare(LocalCluster cluster) {
+        try {
             TestCluster scenario = new TestCluster(cluster);
             // A new pool becomes ready at version 1, and rejects newer features until it has raised its version.
             await("the pool has raised its version")
@@ -53,8 +62,9 @@ final class SharedCluster implements ParameterResolver {
                             () -> scenario.pool(TestCluster.POOL).<Integer>get("status", "version", "current"),
                             version -> version != null && version > 1);
             return new Running(cluster, scenario);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (RuntimeException | AssertionError failure) {
+            cluster.close();
+            throw failure;
         }
     }
 }
