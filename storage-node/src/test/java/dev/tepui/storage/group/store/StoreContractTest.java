@@ -10,7 +10,9 @@ import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,13 +67,17 @@ class StoreContractTest {
         }
     }
 
+    /** The values are random, so that their size does not depend on whether a background flush has compressed them. */
     @ParameterizedTest
     @MethodSource("stores")
     void shouldEstimateTheSizeOfARange(Opening opening) {
+        Random random = new Random(1);
+        byte[] value = new byte[180];
         try (Store store = opening.open(directory)) {
             for (int flushed = 0; flushed < 2; flushed++) {
                 for (int i = 1_000; i < 9_000; i++) {
-                    put(store, "k" + i, Integer.toHexString(i * 31).repeat(50));
+                    random.nextBytes(value);
+                    put(store, "k" + i, Base64.getEncoder().encodeToString(value));
                 }
                 assertThat(bytes(store, "k5000", "k9")).isBetween(200_000L, 4_000_000L);
                 assertThat(bytes(store, "k5000", "k5001")).isLessThan(100_000);
