@@ -1,4 +1,4 @@
-# expect: Invalid StreamViewType: Stream ViewType must not be null or empty when enabling streams.
+# expect: One or more parameter values were invalid: Table is being created with a stream enabled, UpdateViewType is required
 apiVersion: tepui.dev/v1alpha1
 kind: Table
 metadata:

@@ -1,4 +1,4 @@
-# expect: One or more parameter values were invalid: aws: prefixed tag key names are not allowed for external use
+# expect: Tag Key cannot be prefixed with aws:
 apiVersion: tepui.dev/v1alpha1
 kind: Table
 metadata:

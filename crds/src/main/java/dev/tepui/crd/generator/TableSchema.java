@@ -62,9 +62,7 @@ final class TableSchema {
         MigrationSchema.refine(root);
         addRules(
                 at(root, "spec.tags[]"),
-                rule(
-                        "!self.key.matches('^[aA][wW][sS]:')",
-                        INVALID + "aws: prefixed tag key names are not allowed for external use"));
+                rule("!self.key.matches('^[aA][wW][sS]:')", "Tag Key cannot be prefixed with aws:"));
         ours(root);
     }
 
@@ -300,7 +298,7 @@ final class TableSchema {
                 at(root, "spec.streamSpecification"),
                 rule(
                         "!self.streamEnabled || has(self.streamViewType)",
-                        "Invalid StreamViewType: Stream ViewType must not be null or empty when enabling streams."));
+                        INVALID + "Table is being created with a stream enabled, UpdateViewType is required"));
         String text = "Table already has an enabled stream";
         addRules(
                 at(root, "spec"),

@@ -27,6 +27,27 @@ class ResourcePoliciesTest {
                   "Principal": {"AWS": "arn:aws:iam::000000000000:root"}}}""".formatted(action, arn);
     }
 
+    private String canonical(String action) {
+        return """
+                {"Version":"2012-10-17","Statement":[{"Effect":"Allow",\
+                "Principal":{"AWS":"arn:aws:iam::000000000000:root"},"Action":"dynamodb:%s","Resource":"%s"}]}""".formatted(action, arn);
+    }
+
+    private String put(String policy) {
+        return client.putResourcePolicy(request -> request.resourceArn(arn).policy(policy))
+                .revisionId();
+    }
+
+    @Test
+    void shouldKeepTheRevisionOfAnEquivalentPolicy() {
+        String revision = put(allowing("GetItem"));
+
+        assertThat(put(canonical("GetItem"))).isEqualTo(revision);
+        assertThat(put(canonical("GetItem").replace("\"dynamodb:GetItem\"", "[ \"dynamodb:GetItem\" ]")))
+                .isEqualTo(revision);
+        assertThat(put(canonical("Query"))).isNotEqualTo(revision);
+    }
+
     @Test
     void shouldReplaceAPolicyWithTheExpectedRevision() {
         assertThatThrownBy(() -> client.getResourcePolicy(request -> request.resourceArn(arn)))
@@ -43,7 +64,7 @@ class ResourcePoliciesTest {
         client.putResourcePolicy(
                 request -> request.resourceArn(arn).policy(allowing("Query")).expectedRevisionId(first));
         assertThat(client.getResourcePolicy(request -> request.resourceArn(arn)).policy())
-                .isEqualTo(allowing("Query"));
+                .isEqualTo(canonical("Query"));
 
         client.deleteResourcePolicy(request -> request.resourceArn(arn));
         assertThat(client.deleteResourcePolicy(request -> request.resourceArn(arn))

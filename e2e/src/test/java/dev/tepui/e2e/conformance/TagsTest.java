@@ -2,7 +2,6 @@ package dev.tepui.e2e.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -29,17 +28,8 @@ class TagsTest {
         return Tag.builder().key(key).value(value).build();
     }
 
-    /** Returns the tags from all pages. */
     private List<Tag> tags() {
-        List<Tag> all = new ArrayList<>();
-        ListTagsOfResourceResponse page = client.listTagsOfResource(request -> request.resourceArn(arn));
-        all.addAll(page.tags());
-        while (page.nextToken() != null) {
-            String token = page.nextToken();
-            page = client.listTagsOfResource(request -> request.resourceArn(arn).nextToken(token));
-            all.addAll(page.tags());
-        }
-        return all;
+        return client.listTagsOfResource(request -> request.resourceArn(arn)).tags();
     }
 
     @Test
@@ -63,7 +53,10 @@ class TagsTest {
         ExpectedError.of(
                 () -> client.tagResource(request -> request.resourceArn(arn).tags(tag("one-more", "v"))));
 
-        assertThat(tags()).hasSize(50);
+        // Terraform reads only the first page.
+        ListTagsOfResourceResponse page = client.listTagsOfResource(request -> request.resourceArn(arn));
+        assertThat(page.tags()).containsExactlyInAnyOrderElementsOf(fifty);
+        assertThat(page.nextToken()).isNull();
     }
 
     @Test

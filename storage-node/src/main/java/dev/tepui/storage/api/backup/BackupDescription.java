@@ -76,7 +76,7 @@ record BackupDescription(TableDescription tables) {
         TableDefinitionJson.writeKeySchema(out, definition);
         out.name("TableCreationDateTime").epochSeconds(table.createdAtMillis());
         writeProvisioned(out, definition.provisionedThroughput());
-        CapacityJson.writeOnDemand(out, definition.options().onDemandThroughput());
+        CapacityJson.describeOnDemand(out, definition.options().onDemandThroughput());
         out.member("ItemCount", backup.items())
                 .member("BillingMode", definition.billingMode().name())
                 .endObject();
@@ -98,7 +98,7 @@ record BackupDescription(TableDescription tables) {
             out.name("LocalSecondaryIndexes").beginArray();
             for (LocalIndex index : definition.localIndexes()) {
                 out.beginObject();
-                LocalIndexesJson.writeMembers(out, definition, index);
+                LocalIndexesJson.describe(out, definition, index);
                 out.endObject();
             }
             out.endArray();
@@ -107,9 +107,9 @@ record BackupDescription(TableDescription tables) {
             out.name("GlobalSecondaryIndexes").beginArray();
             for (GlobalIndex index : definition.globalIndexes()) {
                 out.beginObject();
-                GlobalIndexesJson.writeMembers(out, index);
+                GlobalIndexesJson.describe(out, index);
                 writeProvisioned(out, index.provisionedThroughput());
-                CapacityJson.writeOnDemand(out, index.onDemandThroughput());
+                CapacityJson.describeOnDemand(out, index.onDemandThroughput());
                 out.endObject();
             }
             out.endArray();
@@ -118,7 +118,7 @@ record BackupDescription(TableDescription tables) {
             out.name("VectorIndexes").beginArray();
             for (VectorIndex index : definition.vectorIndexes()) {
                 out.beginObject();
-                VectorIndexesJson.writeMembers(out, index);
+                VectorIndexesJson.describe(out, index);
                 out.endObject();
             }
             out.endArray();

@@ -269,7 +269,7 @@ public final class TableAccess {
     }
 
     /** The key attributes of an item. */
-    Map<String, AttributeValue> keyAttributes(Map<String, AttributeValue> item) {
+    public Map<String, AttributeValue> keyAttributes(Map<String, AttributeValue> item) {
         Map<String, AttributeValue> key = new LinkedHashMap<>();
         for (KeyElement element : definition().keySchema()) {
             key.put(element.attribute(), item.get(element.attribute()));

@@ -2,6 +2,7 @@ package dev.tepui.storage.api.policy;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.model.policy.Policy;
+import dev.tepui.storage.model.policy.PolicyText;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
@@ -28,6 +29,11 @@ record PolicyLookup(Tables tables) {
      * @param policy null if there is none
      */
     record Found(String arn, Table table, boolean isStream, String policy) {
+        /** Whether there is a policy, and it has the same canonical text as the given one. */
+        boolean isEquivalentTo(String other) {
+            return policy != null && PolicyText.canonical(policy).equals(PolicyText.canonical(other));
+        }
+
         ApiError notFound() {
             return ApiError.of(
                     ApiError.Type.POLICY_NOT_FOUND,

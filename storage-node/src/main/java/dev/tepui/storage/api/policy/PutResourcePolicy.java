@@ -22,9 +22,11 @@ record PutResourcePolicy(PolicyLookup lookup, Provisioning provisioning, LongSup
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String text = call.request().string("Policy");
-        Policy policy = PolicyJson.read(text);
+        String requested = call.request().string("Policy");
+        Policy policy = PolicyJson.read(requested);
         return lookup.find(call).thenCompose(found -> {
+            // The revision is derived from the stored text, so an equivalent policy must not replace it.
+            String text = found.isEquivalentTo(requested) ? found.policy() : requested;
             PolicyChange change = found.changeTo(text, call.request().string("ExpectedRevisionId"));
             lookup.checkSupported(policy);
             boolean staysInside = call.request().isTrue("ConfirmRemoveSelfResourceAccess")

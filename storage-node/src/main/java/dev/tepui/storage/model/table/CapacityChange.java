@@ -28,7 +28,7 @@ public record CapacityChange(
                 return TableChange.THROUGHPUT_NOT_ALLOWED;
             }
         } else if (onDemandThroughput != null) {
-            return TableChange.NOT_ON_DEMAND;
+            return TableChange.notOnDemand(onDemandThroughput, null);
         } else if (provisionedThroughput == null && present.provisionedThroughput() == null) {
             return TableChange.NO_THROUGHPUT;
         } else if (provisionedThroughput != null

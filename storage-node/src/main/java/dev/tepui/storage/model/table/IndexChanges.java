@@ -46,10 +46,12 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
             case IndexChange.Create create -> ofCreation(create.index(), index);
             case IndexChange.Update update ->
                 index == null || !(index.definition() instanceof GlobalIndex global)
-                        ? unknown(one.name())
+                        ? unknown(one.name(), "update")
                         : index.isActive() ? ofUpdate(update, global) : busy(index);
             case IndexChange.Delete ignored ->
-                index == null || !(index.definition() instanceof GlobalIndex) ? unknown(one.name()) : ofDeletion(index);
+                index == null || !(index.definition() instanceof GlobalIndex)
+                        ? unknown(one.name(), "delete")
+                        : ofDeletion(index);
             case IndexChange.DeleteVectors(var name) -> {
                 ChangeRejection rejection = ofVectors().ofDeletion(name, index);
                 yield rejection == null ? ofDeletion(index) : rejection;
@@ -91,8 +93,8 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
         GlobalIndex created = find(wanted.name());
         String problem = throughputProblem(wanted.name(), wanted.provisionedThroughput(), wanted.onDemandThroughput());
         if (problem == null && wanted.warmThroughput() != null) {
-            problem = TableChange.warmThroughputProblem(
-                    wanted.warmThroughput(), created.baselineThroughput(), wanted.name());
+            problem = WarmThroughputRules.problemOfCreation(
+                    wanted.warmThroughput(), created.provisionedThroughput(), wanted.name());
         }
         return problem == null ? null : ChangeRejection.validation(problem);
     }
@@ -113,7 +115,7 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
             problem = TableChange.unchanged(units, update.name());
         }
         if (problem == null && update.warmThroughput() != null) {
-            problem = TableChange.warmThroughputProblem(
+            problem = WarmThroughputRules.problemOfUpdate(
                     update.warmThroughput(), index.effectiveWarmThroughput(), update.name());
         }
         return problem == null ? null : ChangeRejection.validation(problem);
@@ -135,7 +137,7 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
         if (onDemand && unitsOrNull != null) {
             return TableChange.indexNotProvisioned(index);
         }
-        return !onDemand && maximaOrNull != null ? TableChange.indexNotOnDemand(index) : null;
+        return !onDemand && maximaOrNull != null ? TableChange.notOnDemand(maximaOrNull, index) : null;
     }
 
     /** Every index needs provisioned throughput when its table is provisioned. */
@@ -151,9 +153,10 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
                 .orElse(null);
     }
 
-    private ChangeRejection unknown(String name) {
+    private ChangeRejection unknown(String name, String action) {
         return isLocal(name)
-                ? ChangeRejection.validation("Cannot delete an index that is not a GlobalSecondaryIndex")
+                ? ChangeRejection.validation(
+                        "Cannot " + action + " an index that is not a GlobalSecondaryIndex: " + name)
                 : new ChangeRejection(ChangeRejection.Kind.NOT_FOUND, "Requested resource not found");
     }
 

@@ -52,10 +52,6 @@ public record TableChange(
     public static final String NO_THROUGHPUT =
             INVALID + "ProvisionedThroughput must be specified when BillingMode is PROVISIONED";
 
-    /** DynamoDB's error for on-demand maxima on a provisioned table. */
-    public static final String NOT_ON_DEMAND =
-            INVALID + "OnDemandThroughput cannot be specified when BillingMode is PROVISIONED";
-
     private static final long NO_MAXIMUM = -1;
 
     /** Returns DynamoDB's error for provisioned throughput on an index of an on-demand table. */
@@ -69,10 +65,11 @@ public record TableChange(
         return INVALID + "ProvisionedThroughput must be specified for index: " + index;
     }
 
-    /** Returns the error for on-demand maxima on an index of a provisioned table. */
-    public static String indexNotOnDemand(String index) {
-        return INVALID + "OnDemandThroughput should not be specified for index: " + index
-                + " when BillingMode is PROVISIONED";
+    /** Returns DynamoDB's error for on-demand maxima on a provisioned table, or on one of its indexes. */
+    public static String notOnDemand(Throughput maxima, String indexOrNull) {
+        return INVALID + (maxima.readUnits() == 0 ? "MaxWriteRequestUnits" : "MaxReadRequestUnits")
+                + " for OnDemandThroughput" + (indexOrNull == null ? "" : " for " + subject(indexOrNull))
+                + " cannot be specified when the table BillingMode is PROVISIONED";
     }
 
     /** Returns how DynamoDB's throughput errors name an index, or the table if the argument is null. */
@@ -303,7 +300,7 @@ public record TableChange(
             return INVALID + "Disabling Stream is not allowed for a Global Table replica.";
         }
         if (stream != null && !stream.enabled() && present.streamViewType() == null) {
-            return "Table has no stream to disable";
+            return "Table has no stream to disable: TableName: " + present.name();
         }
         TableDefinition after = applyTo(present);
         if (after.options().tags().size() > TableDefinition.TAGS_MAX) {
@@ -313,7 +310,7 @@ public record TableChange(
             return null;
         }
         TableChange withoutWarmThroughput = toBuilder().warmThroughput(null).build();
-        return warmThroughputProblem(
+        return WarmThroughputRules.problemOfUpdate(
                 capacity.warmThroughput(),
                 withoutWarmThroughput.applyTo(present).warmThroughput(),
                 null);
@@ -330,24 +327,6 @@ public record TableChange(
                                 || present.typeOf(attribute.name()) == attribute.type())
                         .toList())
                 .build();
-    }
-
-    /**
-     * Returns DynamoDB's error if the request would decrease the warm throughput of a table or index, otherwise null.
-     *
-     * @param indexOrNull the index name, as in {@link #subject}
-     */
-    public static String warmThroughputProblem(Throughput wanted, Throughput present, String indexOrNull) {
-        String less = null;
-        if (wanted.readUnits() != 0 && wanted.readUnits() < present.readUnits()) {
-            less = "ReadUnitsPerSecond";
-        } else if (wanted.writeUnits() != 0 && wanted.writeUnits() < present.writeUnits()) {
-            less = "WriteUnitsPerSecond";
-        }
-        return less == null
-                ? null
-                : INVALID + "Requested " + less + " for WarmThroughput for " + subject(indexOrNull)
-                        + " is lower than the current WarmThroughput, decreasing WarmThroughput is not supported";
     }
 
     /** Returns DynamoDB's error for requesting the throughput that a table or index already has. */

@@ -50,7 +50,7 @@ public record TableDefinition(
             + " NonKeyAttributes of all indexes exceeds the per-table limit of " + PROJECTED_MAX;
 
     /** The warm throughput of a new on-demand table. Source: DynamoDB's documentation of warm throughput. */
-    private static final Throughput ON_DEMAND_WARM = new Throughput(12_000, 4_000);
+    static final Throughput ON_DEMAND_WARM = new Throughput(12_000, 4_000);
 
     /** An attribute that is part of a key. */
     public record AttributeDefinition(String name, KeyType type) {}
@@ -111,7 +111,7 @@ public record TableDefinition(
         }
 
         /** Returns the warm throughput that the table's billing mode alone gives the index. */
-        public Throughput baselineThroughput() {
+        private Throughput baselineThroughput() {
             return provisionedThroughput == null ? ON_DEMAND_WARM : provisionedThroughput;
         }
 
@@ -134,6 +134,11 @@ public record TableDefinition(
      * @param nonKeyAttributes with INCLUDE at least one, otherwise empty
      */
     public record Projection(ProjectionType type, List<String> nonKeyAttributes) {
+        /** Returns a copy whose attributes are sorted by name, as DynamoDB describes them. */
+        public Projection sorted() {
+            return new Projection(type, nonKeyAttributes.stream().sorted().toList());
+        }
+
         /** Whether both projections are equal, ignoring attribute order. */
         public boolean isSameAs(Projection other) {
             return type == other.type && Set.copyOf(nonKeyAttributes).equals(Set.copyOf(other.nonKeyAttributes));
@@ -334,7 +339,7 @@ public record TableDefinition(
     }
 
     /** Returns the warm throughput that the billing mode alone gives the table. */
-    public Throughput baselineThroughput() {
+    private Throughput baselineThroughput() {
         return billingMode == BillingMode.PAY_PER_REQUEST ? ON_DEMAND_WARM : provisionedThroughput;
     }
 

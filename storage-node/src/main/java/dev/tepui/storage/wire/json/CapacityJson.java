@@ -68,7 +68,7 @@ public final class CapacityJson {
             throw ApiError.validation(TableChange.indexNotProvisioned(name));
         }
         if (billingMode == BillingMode.PROVISIONED && !given) {
-            throw ApiError.validation(TableChange.indexWithoutThroughput(name));
+            throw ApiError.invalidParameter("ProvisionedThroughput is not specified for index: " + name);
         }
         return provisioned(index, name);
     }
@@ -77,7 +77,7 @@ public final class CapacityJson {
     static Throughput onDemandOfNewTable(Structure request, BillingMode billingMode) {
         Throughput given = onDemand(request, null);
         if (given != null && billingMode != BillingMode.PAY_PER_REQUEST) {
-            throw ApiError.validation(TableChange.NOT_ON_DEMAND);
+            throw ApiError.validation(TableChange.notOnDemand(given, null));
         }
         return newMaxima(given);
     }
@@ -86,7 +86,7 @@ public final class CapacityJson {
     static Throughput onDemandOfNewIndex(Structure index, BillingMode billingMode) {
         Throughput given = onDemand(index, index.string("IndexName"));
         if (given != null && billingMode == BillingMode.PROVISIONED) {
-            throw ApiError.validation(TableChange.indexNotOnDemand(index.string("IndexName")));
+            throw ApiError.validation(TableChange.notOnDemand(given, index.string("IndexName")));
         }
         return newMaxima(given);
     }
@@ -166,8 +166,16 @@ public final class CapacityJson {
                 .endObject();
     }
 
+    /** Writes the member OnDemandThroughput into a description, which lists only the maxima that are in effect. */
+    public static void describeOnDemand(JsonOutput out, Throughput maximaOrNull) {
+        if (maximaOrNull != null && (maximaOrNull.readUnits() > 0 || maximaOrNull.writeUnits() > 0)) {
+            writeOnDemand(
+                    out, new Throughput(Math.max(0, maximaOrNull.readUnits()), Math.max(0, maximaOrNull.writeUnits())));
+        }
+    }
+
     /** Writes the member OnDemandThroughput, if there is one; a maximum that is not given is left out. */
-    public static void writeOnDemand(JsonOutput out, Throughput onDemandOrNull) {
+    static void writeOnDemand(JsonOutput out, Throughput onDemandOrNull) {
         writeGiven(out, "OnDemandThroughput", onDemandOrNull, "MaxReadRequestUnits", "MaxWriteRequestUnits");
     }
 

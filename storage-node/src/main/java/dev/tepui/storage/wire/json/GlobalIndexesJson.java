@@ -6,6 +6,7 @@ import dev.tepui.storage.model.table.TableDefinition.BillingMode;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
 import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.LocalIndex;
+import dev.tepui.storage.model.table.TableDefinition.Projection;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ public final class GlobalIndexesJson {
     /** Writes an index as an object, as CreateTable and UpdateTable take it. */
     static void writeNew(JsonOutput out, GlobalIndex index) {
         out.beginObject();
-        writeMembers(out, index);
+        writeMembers(out, index, index.projection());
         if (index.provisionedThroughput() != null) {
             CapacityJson.writeProvisioned(out, index.provisionedThroughput());
         }
@@ -92,10 +93,14 @@ public final class GlobalIndexesJson {
         out.endObject();
     }
 
-    /** Writes the members IndexName, KeySchema and Projection of an index. */
-    public static void writeMembers(JsonOutput out, GlobalIndex index) {
+    /** Writes the members IndexName, KeySchema and Projection of an index into a description. */
+    public static void describe(JsonOutput out, GlobalIndex index) {
+        writeMembers(out, index, index.projection().sorted());
+    }
+
+    private static void writeMembers(JsonOutput out, GlobalIndex index, Projection projection) {
         out.member("IndexName", index.name());
         KeysJson.writeKey(out, index.keySchema());
-        ProjectionJson.write(out, index.projection());
+        ProjectionJson.write(out, projection);
     }
 }

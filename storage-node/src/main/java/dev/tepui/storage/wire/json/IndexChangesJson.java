@@ -25,17 +25,17 @@ final class IndexChangesJson {
         List<IndexChange> changes = new ArrayList<>();
         List<AttributeDefinition> attributes = KeysJson.attributes(request);
         for (Structure update : request.structures(GLOBAL)) {
-            checkOne(update, "GlobalSecondaryIndexUpdate", "Update", "Create", "Delete");
+            checkOne(update, "global secondary index", "GlobalSecondaryIndexUpdate", "Update", "Create", "Delete");
             changes.add(ofGlobal(update, attributes));
         }
         for (Structure update : request.structures(VECTORS)) {
-            checkOne(update, "VectorIndexUpdate", "Create", "Delete");
+            checkOne(update, "vector index", "VectorIndexUpdate", "Create", "Delete");
             changes.add(ofVectors(update));
         }
         Set<String> names = new HashSet<>();
         for (IndexChange change : changes) {
             if (!names.add(change.name())) {
-                throw ApiError.validation("Only one global secondary index update per index is allowed"
+                throw ApiError.invalidParameter("Only one global secondary index update per index is allowed"
                         + " simultaneously. Index: " + change.name());
             }
         }
@@ -45,12 +45,14 @@ final class IndexChangesJson {
         return List.copyOf(changes);
     }
 
-    private static void checkOne(Structure update, String shape, String... actions) {
+    private static void checkOne(Structure update, String kind, String shape, String... actions) {
         long given = Stream.of(actions).filter(update::has).count();
         if (given != 1) {
             String all = Stream.of(actions).map(action -> shape + "." + action).collect(Collectors.joining(", "));
             throw ApiError.invalidParameter(
-                    given == 0 ? "One of " + all + " must not be null" : "Only one of " + all + " may be specified");
+                    given == 0
+                            ? "One of " + all + " must not be null"
+                            : "Only one " + kind + " action is allowed per " + shape + " object");
         }
     }
 

@@ -9,6 +9,7 @@ import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads, validates and writes the members AttributeDefinitions and KeySchema of tables and indexes. */
@@ -107,7 +108,7 @@ final class KeysJson {
             throw ApiError.validation(
                     keys.size() == KEY_ELEMENTS_MAX && keys.get(1).role() == Role.RANGE
                             ? SAME_NAME
-                            : "Two keys can not have the same name");
+                            : "The KeySchema contains multiple key attributes with the same name");
         }
     }
 
@@ -130,15 +131,18 @@ final class KeysJson {
 
     /** Rejects duplicate attribute definitions. */
     static void checkDistinct(List<AttributeDefinition> attributes) {
-        List<String> defined = names(attributes);
-        if (new HashSet<>(defined).size() < defined.size()) {
-            throw ApiError.validation("Cannot have two attributes with the same name");
-        }
+        firstDuplicate(names(attributes)).ifPresent(name -> {
+            throw ApiError.validation("Attribute Name is duplicated: " + name);
+        });
     }
 
-    /** Rejects duplicate attribute definitions, and those that no table or index key uses. */
+    static Optional<String> firstDuplicate(List<String> names) {
+        Set<String> seen = new HashSet<>();
+        return names.stream().filter(name -> !seen.add(name)).findFirst();
+    }
+
+    /** Rejects attribute definitions that no table or index key uses. */
     static void checkUsed(Set<String> used, List<AttributeDefinition> attributes) {
-        checkDistinct(attributes);
         List<String> defined = names(attributes);
         if (defined.size() > used.size()) {
             throw ApiError.invalidParameter("Some AttributeDefinitions are not used. AttributeDefinitions: " + defined

@@ -4,6 +4,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.LocalIndex;
+import dev.tepui.storage.model.table.TableDefinition.Projection;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
@@ -75,20 +76,25 @@ public final class LocalIndexesJson {
         out.name(MEMBER).beginArray();
         for (LocalIndex index : definition.localIndexes()) {
             out.beginObject();
-            writeMembers(out, definition, index);
+            writeMembers(out, definition, index, index.projection());
             out.endObject();
         }
         out.endArray();
     }
 
-    /** Writes the members IndexName, KeySchema and Projection of an index. */
-    public static void writeMembers(JsonOutput out, TableDefinition definition, LocalIndex index) {
+    /** Writes the members IndexName, KeySchema and Projection of an index into a description. */
+    public static void describe(JsonOutput out, TableDefinition definition, LocalIndex index) {
+        writeMembers(out, definition, index, index.projection().sorted());
+    }
+
+    private static void writeMembers(
+            JsonOutput out, TableDefinition definition, LocalIndex index, Projection projection) {
         out.member("IndexName", index.name());
         KeysJson.writeKey(
                 out,
                 List.of(
                         new KeyElement(definition.hashAttribute(), Role.HASH),
                         new KeyElement(index.sortAttribute(), Role.RANGE)));
-        ProjectionJson.write(out, index.projection());
+        ProjectionJson.write(out, projection);
     }
 }

@@ -4,7 +4,6 @@ import dev.tepui.storage.model.table.TableDefinition.Projection;
 import dev.tepui.storage.model.table.TableDefinition.ProjectionType;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
-import java.util.HashSet;
 import java.util.List;
 
 /** Reads and writes the member Projection of a secondary index. */
@@ -27,9 +26,9 @@ final class ProjectionJson {
         if (known == ProjectionType.INCLUDE && attributes.isEmpty()) {
             throw ApiError.invalidParameter("ProjectionType is INCLUDE, but NonKeyAttributes is not specified");
         }
-        if (new HashSet<>(attributes).size() < attributes.size()) {
-            throw ApiError.validation("Cannot have two attributes with the same name");
-        }
+        KeysJson.firstDuplicate(attributes).ifPresent(name -> {
+            throw ApiError.invalidParameter("Duplicate element in NonKeyAttributes: " + name);
+        });
         return new Projection(known, attributes);
     }
 

@@ -9,8 +9,23 @@ import dev.tepui.storage.wire.shape.Structure;
 public final class StreamJson {
     private StreamJson() {}
 
-    /** Returns the request's stream settings; null if unspecified. */
-    static StreamSpecification read(Structure request) {
+    /** Returns the stream settings of a CreateTable request; null if unspecified. */
+    static StreamSpecification ofNewTable(Structure request) {
+        return read(
+                request,
+                "Table is being created with a stream enabled, UpdateViewType is required",
+                "Table is being created with a stream disabled, UpdateViewType should not be specified");
+    }
+
+    /** Returns the stream settings of an UpdateTable request; null if unspecified. */
+    static StreamSpecification ofUpdate(Structure request) {
+        return read(
+                request,
+                "If stream is being enabled then UpdateViewType is required",
+                "If stream is being disabled, then UpdateViewType must not be specified");
+    }
+
+    private static StreamSpecification read(Structure request, String viewTypeMissing, String viewTypeSuperfluous) {
         Structure specification = request.structure("StreamSpecification");
         if (specification == null) {
             return null;
@@ -18,12 +33,10 @@ public final class StreamJson {
         String viewType = specification.string("StreamViewType");
         boolean enabled = specification.isTrue("StreamEnabled");
         if (enabled && viewType == null) {
-            throw ApiError.validation(
-                    "Invalid StreamViewType: Stream ViewType must not be null or empty when " + "enabling streams.");
+            throw ApiError.invalidParameter(viewTypeMissing);
         }
         if (!enabled && viewType != null) {
-            throw ApiError.validation(
-                    "Invalid StreamViewType: Stream StreamEnabled was false but a StreamViewType was " + "present.");
+            throw ApiError.invalidParameter(viewTypeSuperfluous);
         }
         return enabled ? new StreamSpecification(ViewType.valueOf(viewType)) : StreamSpecification.DISABLED;
     }

@@ -48,7 +48,9 @@ public final class TableChangeJson {
         List<IndexChange> indexes = IndexChangesJson.read(request);
         if (indexes.isEmpty() && CHANGES.stream().noneMatch(request::has)) {
             throw ApiError.validation("At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, "
-                    + "GlobalSecondaryIndexUpdates or SSESpecification or ReplicaUpdates is required");
+                    + "GlobalSecondaryIndexUpdates, SSESpecification, ReplicaUpdates, MultiAccountReplicaReady, "
+                    + "ReplicaTransitRoleArn, MultiRegionConsistency, DeletionProtectionEnabled, OnDemandThroughput, "
+                    + "WarmThroughput or TableClass is required");
         }
         BillingMode billingMode = CapacityJson.billingMode(request);
         if (billingMode == BillingMode.PAY_PER_REQUEST && request.has("ProvisionedThroughput")) {
@@ -64,7 +66,7 @@ public final class TableChangeJson {
                 .warmThroughput(CapacityJson.warm(request, null))
                 .tableClass(request.string("TableClass"))
                 .deletionProtection((Boolean) request.get("DeletionProtectionEnabled"))
-                .stream(StreamJson.read(request))
+                .stream(StreamJson.ofUpdate(request))
                 .indexes(indexes)
                 .attributes(indexes.isEmpty() ? List.of() : KeysJson.attributes(request))
                 .build();

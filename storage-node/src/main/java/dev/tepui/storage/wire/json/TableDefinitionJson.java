@@ -16,6 +16,7 @@ import dev.tepui.storage.wire.shape.Shape;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,6 +77,7 @@ public final class TableDefinitionJson {
                 request.has("BillingMode") ? CapacityJson.billingMode(request) : BillingMode.PROVISIONED;
         Throughput provisioned = CapacityJson.provisionedOfNewTable(request, billingMode);
         List<AttributeDefinition> attributes = KeysJson.attributes(request);
+        KeysJson.checkDistinct(attributes);
         List<KeyElement> keySchema = KeysJson.tableKey(request, attributes);
         List<VectorIndex> vectorIndexes = VectorIndexesJson.read(request);
         boolean hasVectors = vectorIndexes != null && !vectorIndexes.isEmpty();
@@ -133,7 +135,7 @@ public final class TableDefinitionJson {
                 CapacityJson.onDemandOfNewTable(request, billingMode),
                 TagsJson.read(request),
                 CapacityJson.warm(request, null),
-                StreamJson.read(request),
+                StreamJson.ofNewTable(request),
                 isDeclaration ? TimeToLiveJson.read(request) : null,
                 isDeclaration ? ContinuousBackupsJson.read(request) : null,
                 isDeclaration ? PolicyJson.declared(request) : PolicyJson.ofNewTable(request),
@@ -152,7 +154,7 @@ public final class TableDefinitionJson {
     /** Writes the members of a definition, to which others may be added. */
     public static void writeMembers(JsonOutput out, TableDefinition definition) {
         out.member("TableName", definition.name());
-        writeAttributes(out, definition);
+        KeysJson.write(out, definition.attributes());
         writeKeySchema(out, definition);
         LocalIndexesJson.write(out, definition);
         GlobalIndexesJson.write(out, definition);
@@ -178,9 +180,13 @@ public final class TableDefinitionJson {
         }
     }
 
-    /** Writes the member AttributeDefinitions. */
-    public static void writeAttributes(JsonOutput out, TableDefinition definition) {
-        KeysJson.write(out, definition.attributes());
+    /** Writes the member AttributeDefinitions of a description, which DynamoDB sorts by name. */
+    public static void describeAttributes(JsonOutput out, TableDefinition definition) {
+        KeysJson.write(
+                out,
+                definition.attributes().stream()
+                        .sorted(Comparator.comparing(AttributeDefinition::name))
+                        .toList());
     }
 
     /** Writes the member KeySchema. */

@@ -26,11 +26,11 @@ public final class TagsJson {
     public static List<Tag> readNew(Structure request) {
         List<Tag> tags = read(request);
         for (Tag tag : tags) {
-            for (String text : List.of(tag.key(), tag.value())) {
-                if (!ALLOWED.matcher(text).matches()) {
-                    throw ApiError.invalidParameter(
-                            "Tags may contain only letters, white space, numbers and _ . : / = + - @: " + text);
-                }
+            if (!ALLOWED.matcher(tag.key()).matches()) {
+                throw ApiError.validation("The Tag Key provided is invalid, Key: " + tag.key());
+            }
+            if (!ALLOWED.matcher(tag.value()).matches()) {
+                throw ApiError.validation("The Tag Value provided is invalid, Value: " + tag.value());
             }
         }
         return tags;
@@ -43,10 +43,10 @@ public final class TagsJson {
         for (Structure given : request.structures("Tags")) {
             Tag tag = new Tag(given.string("Key"), given.string("Value"));
             if (tag.key().regionMatches(true, 0, RESERVED_PREFIX, 0, RESERVED_PREFIX.length())) {
-                throw ApiError.invalidParameter("aws: prefixed tag key names are not allowed for external use");
+                throw ApiError.validation("Tag Key cannot be prefixed with aws:, Key: " + tag.key());
             }
             if (!keys.add(tag.key())) {
-                throw ApiError.invalidParameter("Duplicate tag key: " + tag.key());
+                throw ApiError.validation("Duplicate Tag Keys provided as input: Duplicate Tag Key found " + tag.key());
             }
             tags.add(tag);
         }

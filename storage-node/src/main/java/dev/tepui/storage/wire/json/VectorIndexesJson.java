@@ -5,6 +5,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.BillingMode;
 import dev.tepui.storage.model.table.TableDefinition.LocalIndex;
+import dev.tepui.storage.model.table.TableDefinition.Projection;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.model.table.VectorIndex.SearchElement;
@@ -95,12 +96,16 @@ public final class VectorIndexesJson {
     /** Writes an index as an object, as CreateTable and UpdateTable take it. */
     static void writeNew(JsonOutput out, VectorIndex index) {
         out.beginObject();
-        writeMembers(out, index);
+        writeMembers(out, index, index.projection());
         out.endObject();
     }
 
-    /** Writes all members of an index, to which others may be added. */
-    public static void writeMembers(JsonOutput out, VectorIndex index) {
+    /** Writes all members of an index into a description. */
+    public static void describe(JsonOutput out, VectorIndex index) {
+        writeMembers(out, index, index.projection().sorted());
+    }
+
+    private static void writeMembers(JsonOutput out, VectorIndex index, Projection projection) {
         out.member("IndexName", index.name());
         out.name("VectorAttribute")
                 .beginObject()
@@ -116,7 +121,7 @@ public final class VectorIndexesJson {
             }
             out.endArray();
         }
-        ProjectionJson.write(out, index.projection());
+        ProjectionJson.write(out, projection);
         out.member("Dimensions", index.dimensions());
         out.member("DistanceFunction", index.distanceFunction().name());
     }

@@ -66,7 +66,7 @@ class StreamsOfTablesTest {
         assertThat(change(StreamSpecification.DISABLED)).isInstanceOf(Reply.TableIs.class);
         settle(now());
         assertThat(change(StreamSpecification.DISABLED))
-                .isEqualTo(new Reply.Rejected(Kind.VALIDATION, "Table has no stream to disable"));
+                .isEqualTo(new Reply.Rejected(Kind.VALIDATION, "Table has no stream to disable: TableName: orders"));
     }
 
     /** A previous leader may report late that it has updated all groups. */

@@ -87,7 +87,8 @@ class IndexChangesTest {
         assertThat(rejection(table, new IndexChange.Update("none", null, new Throughput(7, 0), null)))
                 .isEqualTo(unknown);
         assertThat(rejection(table, new IndexChange.Delete("local")))
-                .isEqualTo(ChangeRejection.validation("Cannot delete an index that is not a GlobalSecondaryIndex"));
+                .isEqualTo(
+                        ChangeRejection.validation("Cannot delete an index that is not a GlobalSecondaryIndex: local"));
     }
 
     @Test
@@ -157,7 +158,7 @@ class IndexChangesTest {
                 .isEqualTo(ChangeRejection.validation(TableChange.indexWithoutThroughput("one")));
         assertThat(rejection(provisioned, units)).isNull();
         assertThat(rejection(provisioned, maxima))
-                .isEqualTo(ChangeRejection.validation(TableChange.indexNotOnDemand("one")));
+                .isEqualTo(ChangeRejection.validation(TableChange.notOnDemand(new Throughput(7, 7), "one")));
         assertThat(rejection(provisioned, create("new", "x")))
                 .isEqualTo(ChangeRejection.validation(TableChange.indexWithoutThroughput("new")));
         assertThat(change(BillingMode.PROVISIONED, UNITS, List.of(), List.of()).rejection(onDemand))
@@ -183,7 +184,7 @@ class IndexChangesTest {
                                 + " current limits and how to request higher limits."));
         assertThat(rejection(provisioned, new IndexChange.Update("one", null, null, new Throughput(4, 0)))
                         .message())
-                .contains("Requested ReadUnitsPerSecond for WarmThroughput for index : one is lower than the current");
+                .contains("Requested ReadUnitsPerSecond for WarmThroughput for index one is lower than current");
         assertThat(rejection(provisioned, new IndexChange.Update("one", null, null, new Throughput(40, 0))))
                 .isNull();
     }

@@ -50,7 +50,9 @@ class TableChangeTest {
                 TableChange.builder().onDemandThroughput(new Throughput(0, 50)).build();
 
         assertThat(change.applyTo(ON_DEMAND).options().onDemandThroughput()).isEqualTo(new Throughput(100, 50));
-        assertThat(change.problem(PROVISIONED)).isEqualTo(TableChange.NOT_ON_DEMAND);
+        assertThat(change.problem(PROVISIONED))
+                .endsWith(
+                        "RequestUnits for OnDemandThroughput cannot be specified when the table BillingMode is PROVISIONED");
     }
 
     @Test

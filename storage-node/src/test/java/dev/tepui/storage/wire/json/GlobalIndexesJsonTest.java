@@ -107,7 +107,7 @@ class GlobalIndexesJsonTest {
                         + "must at most consist of the hash and range key of a table",
                 "h x     | x:H x:R | ALL | | Both the Hash Key and the Range Key element in the KeySchema have the "
                         + "same name",
-                "h x     | x:H x:H | ALL | | Two keys can not have the same name",
+                "h x     | x:H x:H | ALL | | The KeySchema contains multiple key attributes with the same name",
                 "h x     | x:H     | ''  | | ~Unknown ProjectionType: null",
                 "h x     | x:H     | INCLUDE | | ~ProjectionType is INCLUDE, but NonKeyAttributes is not specified",
                 "h x y   | x:H     | ALL | | ~Some AttributeDefinitions are not used. AttributeDefinitions: [h, x, y], "
@@ -135,10 +135,11 @@ class GlobalIndexesJsonTest {
         String tooMuch = table("h x", index("idx", "x:H", ALL, "," + UNITS.replace("5", "1000000000001")))
                 .replace(ON_DEMAND, UNITS);
 
-        assertThat(reject(provisioned)).hasMessage(INVALID + "ProvisionedThroughput must be specified for index: idx");
+        assertThat(reject(provisioned)).hasMessage(INVALID + "ProvisionedThroughput is not specified for index: idx");
         assertThat(reject(maxima))
                 .hasMessage(INVALID
-                        + "OnDemandThroughput should not be specified for index: idx when BillingMode is PROVISIONED");
+                        + "MaxWriteRequestUnits for OnDemandThroughput for index : idx cannot be specified when the"
+                        + " table BillingMode is PROVISIONED");
         assertThat(reject(tooMuch))
                 .hasMessage("Given value 1000000000001 for ReadCapacityUnits is out of bounds for index idx");
     }

@@ -112,8 +112,8 @@ class IndexChangesJsonTest {
             value = {
                 "{} | ~One of GlobalSecondaryIndexUpdate.Update, GlobalSecondaryIndexUpdate.Create, "
                         + "GlobalSecondaryIndexUpdate.Delete must not be null",
-                "{\"Delete\":{\"IndexName\":\"old\"}},{\"Update\":{\"IndexName\":\"old\"}} | Only one global secondary "
-                        + "index update per index is allowed simultaneously. Index: old",
+                "{\"Delete\":{\"IndexName\":\"old\"}},{\"Update\":{\"IndexName\":\"old\"}} | One or more parameter "
+                        + "values were invalid: Only one global secondary index update per index is allowed simultaneously. Index: old",
                 "{\"Update\":{\"IndexName\":\"old\",\"ProvisionedThroughput\":{\"ReadCapacityUnits\":1000000000001,"
                         + "\"WriteCapacityUnits\":1}}} | Given value 1000000000001 for ReadCapacityUnits is out of "
                         + "bounds for index old",
@@ -137,7 +137,7 @@ class IndexChangesJsonTest {
                 + definition.replace("\"S\"", "\"N\"") + "],\"GlobalSecondaryIndexUpdates\":[" + DELETE + "]}";
 
         assertThat(catchThrowableOfType(ApiError.class, () -> read(body)))
-                .hasMessage("Cannot have two attributes with the same name");
+                .hasMessageStartingWith("Attribute Name is duplicated: ");
     }
 
     private static TableChange read(String body) {

@@ -89,7 +89,7 @@ class LocalIndexesJsonTest {
         assertThat(reject(table("h r x", "h r", index("idx", "h x", ALL) + "," + index("idx", "h r", ALL))))
                 .hasMessage(INVALID + "Duplicate index name: idx");
         assertThat(reject(table("h r x", "h r", index("idx", "h x", "ProjectionType:INCLUDE,NonKeyAttributes:[a,a]"))))
-                .hasMessage("Cannot have two attributes with the same name");
+                .hasMessage(INVALID + "Duplicate element in NonKeyAttributes: a");
     }
 
     @Test

@@ -59,8 +59,7 @@ class TableDefinitionJsonTest {
             value = {
                 "[] | [HASH] | Invalid KeySchema: Some index key attribute have no definition",
                 "[H] | [HASH,RANGE] | Invalid KeySchema: Some index key attribute have no definition",
-                "[H,H] | [HASH] | One or more parameter values were invalid: Number of attributes in KeySchema does "
-                        + "not exactly match number of attributes defined in AttributeDefinitions",
+                "[H,H] | [HASH] | Attribute Name is duplicated: h",
                 "[H,R] | [RANGE] | Invalid KeySchema: The first KeySchemaElement is not a HASH key type",
                 "[H,R] | [HASH,HASH] | Both the Hash Key and the Range Key element in the KeySchema have the same name",
                 "[R] | [HASH] | One or more parameter values were invalid: Some index key attributes are not "
@@ -81,11 +80,12 @@ class TableDefinitionJsonTest {
                 "\"TableClass\":\"STANDARD\" | One or more parameter values were invalid: ReadCapacityUnits and "
                         + "WriteCapacityUnits must both be specified when BillingMode is PROVISIONED",
                 "\"BillingMode\":\"PAY_PER_REQUEST\",\"StreamSpecification\":{\"StreamEnabled\":true} | "
-                        + "Invalid StreamViewType: Stream ViewType must not be null or empty when enabling streams.",
+                        + "One or more parameter values were invalid: Table is being created with a stream enabled, "
+                        + "UpdateViewType is required",
                 "\"BillingMode\":\"PAY_PER_REQUEST\",\"Tags\":[{\"Key\":\"a\",\"Value\":\"\"},{\"Key\":\"a\","
-                        + "\"Value\":\"\"}] | One or more parameter values were invalid: Duplicate tag key: a",
-                "\"BillingMode\":\"PAY_PER_REQUEST\",\"Tags\":[{\"Key\":\"AWS:a\",\"Value\":\"\"}] | One or more "
-                        + "parameter values were invalid: aws: prefixed tag key names are not allowed for external use",
+                        + "\"Value\":\"\"}] | Duplicate Tag Keys provided as input: Duplicate Tag Key found a",
+                "\"BillingMode\":\"PAY_PER_REQUEST\",\"Tags\":[{\"Key\":\"AWS:a\",\"Value\":\"\"}] | "
+                        + "Tag Key cannot be prefixed with aws:, Key: AWS:a",
                 "\"ProvisionedThroughput\":{\"ReadCapacityUnits\":1000000000001,\"WriteCapacityUnits\":1} | "
                         + "Given value 1000000000001 for ReadCapacityUnits is out of bounds",
                 "\"BillingMode\":\"PAY_PER_REQUEST\",\"OnDemandThroughput\":{\"MaxWriteRequestUnits\":0} | One or more "

@@ -3,10 +3,10 @@ package dev.tepui.storage.api.operation.table;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
+import dev.tepui.storage.model.table.WarmThroughputRules;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.PolicyJson;
@@ -48,16 +48,17 @@ public final class CreateTable implements Operation {
     }
 
     private static void checkWarmThroughput(TableDefinition definition) {
-        check(definition.options().warmThroughput(), definition.baselineThroughput(), null);
+        check(definition.options().warmThroughput(), definition.provisionedThroughput(), null);
         if (definition.globalIndexes() != null) {
             for (GlobalIndex index : definition.globalIndexes()) {
-                check(index.warmThroughput(), index.baselineThroughput(), index.name());
+                check(index.warmThroughput(), index.provisionedThroughput(), index.name());
             }
         }
     }
 
-    private static void check(Throughput wanted, Throughput given, String indexOrNull) {
-        String problem = wanted == null ? null : TableChange.warmThroughputProblem(wanted, given, indexOrNull);
+    private static void check(Throughput wanted, Throughput provisionedOrNull, String indexOrNull) {
+        String problem =
+                wanted == null ? null : WarmThroughputRules.problemOfCreation(wanted, provisionedOrNull, indexOrNull);
         if (problem != null) {
             throw ApiError.validation(problem);
         }

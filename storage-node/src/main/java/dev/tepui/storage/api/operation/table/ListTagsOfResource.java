@@ -13,11 +13,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** ListTagsOfResource: a table's tags in the order of their keys, page by page. */
+/** ListTagsOfResource: a table's tags in the order of their keys, all in one page as in DynamoDB. */
 public final class ListTagsOfResource implements Operation {
-    /** Source: DynamoDB's page size. */
-    private static final int PAGE_MAX = 10;
-
     private final TableLookup tables;
 
     public ListTagsOfResource(TableLookup tables) {
@@ -33,27 +30,19 @@ public final class ListTagsOfResource implements Operation {
             if (table == null) {
                 throw ApiError.resourceArnNotFound(arn);
             }
-            List<Tag> rest = table.definition().options().tags().stream()
+            List<Tag> tags = table.definition().options().tags().stream()
                     .filter(tag -> tag.key().compareTo(after) > 0)
                     .sorted(Comparator.comparing(Tag::key))
                     .toList();
-            List<Tag> page = rest.subList(0, Math.min(PAGE_MAX, rest.size()));
             return out -> {
                 out.beginObject().name("Tags");
-                TagsJson.write(out, page);
-                out.member(
-                        "NextToken",
-                        page.size() < rest.size() ? token(page.get(PAGE_MAX - 1).key()) : null);
+                TagsJson.write(out, tags);
                 out.endObject();
             };
         });
     }
 
-    /** A token is the last key of its page, so tags can safely be added or removed between pages. */
-    private static String token(String lastKey) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(lastKey.getBytes(StandardCharsets.UTF_8));
-    }
-
+    /** During an upgrade, a client can have a token from an earlier release: the last key of its first page. */
     private static String lastKey(String tokenOrNull) {
         if (tokenOrNull == null) {
             return "";

@@ -120,7 +120,7 @@ public final class TableDescription {
     public void write(JsonOutput out, Table table, String status, Statistics statistics, RestoreSummary restoreOrNull) {
         TableDefinition definition = table.definition();
         out.beginObject();
-        TableDefinitionJson.writeAttributes(out, definition);
+        TableDefinitionJson.describeAttributes(out, definition);
         out.member("TableName", table.name());
         TableDefinitionJson.writeKeySchema(out, definition);
         out.member("TableStatus", status);
@@ -166,7 +166,7 @@ public final class TableDescription {
                     .endObject();
         }
         out.member("DeletionProtectionEnabled", definition.options().deletionProtection());
-        CapacityJson.writeOnDemand(out, definition.options().onDemandThroughput());
+        CapacityJson.describeOnDemand(out, definition.options().onDemandThroughput());
         ReplicasDescription.writeWarm(out, definition.warmThroughput());
         ReplicasDescription.write(out, table);
     }
@@ -211,7 +211,7 @@ public final class TableDescription {
         out.name("LocalSecondaryIndexes").beginArray();
         for (int i = 0; i < indexes.size(); i++) {
             out.beginObject();
-            LocalIndexesJson.writeMembers(out, table.definition(), indexes.get(i));
+            LocalIndexesJson.describe(out, table.definition(), indexes.get(i));
             writeSize(out, statistics.of(table.indexNumber(i)));
             out.member("IndexArn", indexArn(table, indexes.get(i).name()));
             out.endObject();
@@ -242,7 +242,7 @@ public final class TableDescription {
         out.name("VectorIndexes").beginArray();
         for (TableIndex index : indexes) {
             out.beginObject();
-            VectorIndexesJson.writeMembers(out, (VectorIndex) index.definition());
+            VectorIndexesJson.describe(out, (VectorIndex) index.definition());
             writeIndexStatus(out, table, index);
             writeSize(out, statistics.of(index.number()));
             out.member("IndexArn", indexArn(table, index.name()));
@@ -260,7 +260,7 @@ public final class TableDescription {
         for (TableIndex index : indexes) {
             GlobalIndex definition = (GlobalIndex) index.definition();
             out.beginObject();
-            GlobalIndexesJson.writeMembers(out, definition);
+            GlobalIndexesJson.describe(out, definition);
             writeIndexStatus(out, table, index);
             Throughput units = definition.provisionedThroughput();
             out.name("ProvisionedThroughput")
@@ -271,7 +271,7 @@ public final class TableDescription {
                     .endObject();
             writeSize(out, statistics.of(index.number()));
             out.member("IndexArn", indexArn(table, index.name()));
-            CapacityJson.writeOnDemand(out, definition.onDemandThroughput());
+            CapacityJson.describeOnDemand(out, definition.onDemandThroughput());
             ReplicasDescription.writeWarm(out, definition.effectiveWarmThroughput());
             out.endObject();
         }

@@ -50,15 +50,31 @@ public final class UpdateTable implements Operation {
             if (update != null) {
                 TableLookup.checkActive(table);
                 return replicas.update(table, update, call.attempt("change"))
-                        .thenCompose(changed -> respond(table, changed));
+                        .thenCompose(changed -> respond(table, changed, "UPDATING"));
             }
-            TableChange change = wanted.keepingTypesOf(table.definition());
+            TableChange change = withoutDefaultClass(wanted.keepingTypesOf(table.definition()), table.definition());
             checkPossible(table, change);
             AttributeRedefinition.check(table.definition(), wanted);
             return provisioning
                     .update(table, change, call.attempt("change"))
-                    .thenCompose(changed -> respond(table, changed));
+                    .thenCompose(changed -> respond(table, changed, isAsynchronous(change) ? "UPDATING" : "ACTIVE"));
         });
+    }
+
+    /** A table without a class has the standard one, and requesting that class does not add it to the description. */
+    private static TableChange withoutDefaultClass(TableChange change, TableDefinition present) {
+        return present.options().tableClass() == null && "STANDARD".equals(change.tableClass())
+                ? change.toBuilder().tableClass(null).build()
+                : change;
+    }
+
+    /** Whether DynamoDB responds with the status UPDATING. Tepui has already applied the change in either case. */
+    private static boolean isAsynchronous(TableChange change) {
+        return change.capacity().billingMode() != null
+                || change.capacity().provisionedThroughput() != null
+                || change.tableClass() != null
+                || change.stream() != null
+                || change.indexes().stream().anyMatch(index -> !(index instanceof TableChange.IndexChange.Update));
     }
 
     /** Rejects a change if the table is busy or the change is invalid in its current state. */
@@ -83,11 +99,10 @@ public final class UpdateTable implements Operation {
         };
     }
 
-    private CompletionStage<ResponseBody> respond(Table before, Table changed) {
+    private CompletionStage<ResponseBody> respond(Table before, Table changed, String status) {
         return TableDescription.statistics(groups, changed).thenApply(statistics -> out -> {
             out.beginObject().name("TableDescription");
-            // The change is already applied, but DynamoDB reports UPDATING here, and clients poll DescribeTable.
-            description.write(out, whileUpdating(before, changed), "UPDATING", statistics);
+            description.write(out, whileUpdating(before, changed), status, statistics);
             out.endObject();
         });
     }

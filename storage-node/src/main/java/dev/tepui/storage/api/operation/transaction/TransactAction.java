@@ -22,7 +22,8 @@ public interface TransactAction {
     default void check(TableAccess access) {}
 
     /**
-     * The item that the action stores, or the key of the item that it addresses. {@link #command} must have succeeded.
+     * The item that the action stores, or the key of the item that it addresses. Throws like {@link #command} if there
+     * is none.
      */
     Map<String, AttributeValue> attributes(TableAccess access);
 

@@ -31,6 +31,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -119,6 +120,7 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
             List<? extends TransactAction> actions, List<String> names, List<TableAccess> found) {
         List<ResolvedAction> placed = new ArrayList<>();
         List<CancellationReason> reasons = new ArrayList<>();
+        List<ItemKey> keys = new ArrayList<>();
         for (TransactAction action : actions) {
             TableAccess table = found.get(names.indexOf(action.table()));
             action.check(table);
@@ -126,11 +128,13 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
                 Command.OfItem command = action.command(table);
                 placed.add(new ResolvedAction(action, table, command));
                 reasons.add(CancellationReason.NONE);
+                keys.add(command.write().key());
             } catch (ApiError | ExpressionException rejected) {
                 reasons.add(CancellationReason.validation(rejected.getMessage()));
+                keyIfValid(action, table).ifPresent(keys::add);
             }
         }
-        checkDistinct(placed.stream().map(action -> action.command().write().key()));
+        checkDistinct(keys.stream());
         if (placed.size() < actions.size()) {
             throw invalidAction(reasons);
         }
@@ -141,6 +145,15 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
             throw ApiError.validation("Transaction payload size cannot exceed 4MB. Payload Size: " + bytes);
         }
         return placed;
+    }
+
+    /** The key of a rejected action; empty if the key itself is the reason. */
+    private static Optional<ItemKey> keyIfValid(TransactAction action, TableAccess table) {
+        try {
+            return Optional.of(table.keyOf(table.keyAttributes(action.attributes(table))));
+        } catch (ApiError | ExpressionException invalid) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -23,6 +23,7 @@ import dev.tepui.storage.model.table.TableDefinition.LocalIndex;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.model.table.VectorIndexRules;
+import dev.tepui.storage.model.table.WarmThroughputRules;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -203,7 +204,7 @@ public record CatalogueTransition(CatalogueRecords records) {
         }
         Throughput warm = wanted.options().warmThroughput();
         Throughput warmNow = present.options().warmThroughput();
-        return warm == null || warmNow == null ? null : TableChange.warmThroughputProblem(warm, warmNow, null);
+        return warm == null || warmNow == null ? null : WarmThroughputRules.problemOfUpdate(warm, warmNow, null);
     }
 
     /** Returns an existing index whose name the desired definition uses for a different index, or null. */
