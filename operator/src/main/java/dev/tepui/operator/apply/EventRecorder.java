@@ -21,6 +21,9 @@ final class EventRecorder {
     /** The API server rejects longer messages. */
     private static final int MESSAGE_MAX_CHARS = 1024;
 
+    /** The API server keeps 58 characters of a prefix, including its hyphen. */
+    private static final int PREFIX_MAX_CHARS = 57;
+
     private final Clock clock;
 
     EventRecorder(Clock clock) {
@@ -41,7 +44,7 @@ final class EventRecorder {
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(about.getMetadata().getNamespace())
-                .withGenerateName(about.getMetadata().getName() + "-")
+                .withGenerateName(namePrefix(about.getMetadata().getName()))
                 .endMetadata()
                 .withInvolvedObject(reference(about))
                 .withType(notice.warning() ? "Warning" : "Normal")
@@ -55,6 +58,11 @@ final class EventRecorder {
                 .withComponent(Labels.OPERATOR)
                 .endSource()
                 .build();
+    }
+
+    /** The API server validates the prefix as a name before it shortens it. */
+    static String namePrefix(String name) {
+        return name.substring(0, Math.min(name.length(), PREFIX_MAX_CHARS)).replaceAll("[-.]+$", "") + "-";
     }
 
     private static ObjectReference reference(HasMetadata about) {

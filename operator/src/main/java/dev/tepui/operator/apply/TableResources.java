@@ -403,6 +403,9 @@ public final class TableResources {
         String message = cause.orElseGet(() -> FailureText.ofRejection(e));
         // Without a response, the code is 0 or -1.
         int code = e.getCode() > 0 ? e.getCode() : HttpURLConnection.HTTP_UNAVAILABLE;
+        if (code >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+            LOG.warnf("the API server failed to execute an SDK request status=%d reason=%s", code, message);
+        }
         return new Result.Rejected(code, message);
     }
 }

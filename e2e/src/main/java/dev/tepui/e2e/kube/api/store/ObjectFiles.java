@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 final class ObjectFiles {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String SUFFIX = ".json";
+
+    /** File names have at most 255 characters, including the suffixes {@code .json.new}. */
+    private static final int NAME_MAX_CHARS = 246;
 
     private final Path directory;
 
@@ -38,7 +42,8 @@ final class ObjectFiles {
             Files.createDirectories(root);
             try (Stream<Path> files = Files.walk(root, 3)) {
                 for (Path file : (Iterable<Path>) files.filter(f -> f.toString().endsWith(SUFFIX))::iterator) {
-                    objects.put(keyOf(root.relativize(file)), (ObjectNode) JSON.readTree(Files.readAllBytes(file)));
+                    ObjectNode object = (ObjectNode) JSON.readTree(Files.readAllBytes(file));
+                    objects.put(keyOf(root.relativize(file), object), object);
                 }
             }
         } catch (IOException e) {
@@ -102,15 +107,21 @@ final class ObjectFiles {
                 .resolve("objects")
                 .resolve(key.resource())
                 .resolve(namespace)
-                .resolve(key.name() + SUFFIX);
+                .resolve(baseName(key.name()) + SUFFIX);
     }
 
-    private static ObjectKey keyOf(Path relative) {
+    /** A name that is too long is replaced by its hash. Object names contain no percent sign. */
+    private static String baseName(String name) {
+        return name.length() <= NAME_MAX_CHARS
+                ? name
+                : "%" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ObjectKey keyOf(Path relative, ObjectNode object) {
         String namespace = relative.getName(1).toString();
-        String file = relative.getName(2).toString();
         return new ObjectKey(
                 relative.getName(0).toString(),
                 namespace.equals("_") ? "" : namespace,
-                file.substring(0, file.length() - SUFFIX.length()));
+                object.at("/metadata/name").asText());
     }
 }

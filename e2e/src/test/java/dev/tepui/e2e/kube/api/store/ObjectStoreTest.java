@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class ObjectStoreTest {
@@ -30,6 +32,12 @@ class ObjectStoreTest {
         return object.put("value", value);
     }
 
+    private static ObjectNode named(ObjectKey key) {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        object.putObject("metadata").put("name", key.name());
+        return object;
+    }
+
     private static long version(ObjectNode object) {
         return object.at("/metadata/resourceVersion").asLong();
     }
@@ -39,7 +47,7 @@ class ObjectStoreTest {
         ObjectStore first = new ObjectStore(Optional.of(directory));
         first.put(KEY, object(1));
         ObjectKey colon = new ObjectKey("clusterroles.rbac.authorization.k8s.io", "", "system:node");
-        first.put(colon, object(2));
+        first.put(colon, named(colon));
         first.put(new ObjectKey("configmaps", "default", "gone"), object(3));
         long last = version(first.remove(new ObjectKey("configmaps", "default", "gone")));
 
@@ -48,6 +56,22 @@ class ObjectStoreTest {
         assertThat(second.get(colon)).isEqualTo(first.get(colon));
         assertThat(second.list("configmaps", "").objects()).hasSize(1);
         assertThat(version(second.put(KEY, object(4)))).isGreaterThan(last);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {246, 247, 253})
+    void shouldKeepObjectsWithTheLongestNames(int length) {
+        ObjectKey kept = new ObjectKey("configmaps", "default", "a".repeat(length));
+        ObjectKey removed = new ObjectKey("configmaps", "default", "a".repeat(length - 1) + "b");
+        ObjectStore first = new ObjectStore(Optional.of(directory));
+        first.put(kept, named(kept));
+        first.put(removed, named(removed));
+        first.remove(removed);
+
+        ObjectStore second = new ObjectStore(Optional.of(directory));
+
+        assertThat(second.get(kept)).isPresent().isEqualTo(first.get(kept));
+        assertThat(second.get(removed)).isEmpty();
     }
 
     @Test
