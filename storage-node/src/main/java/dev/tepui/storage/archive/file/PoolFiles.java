@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,26 +123,24 @@ public record PoolFiles(ObjectStore store, String pool) {
     }
 
     /**
-     * The newest state that is intact; null when the pool has written none.
+     * The newest state; null when the pool has written none.
      *
-     * @throws ObjectStoreException of kind DAMAGED when none is intact
+     * @throws ObjectStoreException of kind DAMAGED if that state is damaged
      */
     public PoolState state() {
+        List<String> newest = newest(states(), 1);
+        return newest.isEmpty() ? getIfPresent(POOLS + pool, PoolState::get) : get(newest.getFirst(), PoolState::get);
+    }
+
+    /** The newest state that is intact, which may lack recent recovery points; null if there is none. */
+    public PoolState intactState() {
         List<String> names = newest(states(), STATES_KEPT);
-        if (names.isEmpty()) {
-            return getIfPresent(POOLS + pool, PoolState::get);
-        }
-        // The discovery object is no fallback here: it may be years old, and would pass for the newest state.
-        return names.stream()
+        // The discovery object is no fallback for damaged states, because it may be years old.
+        return (names.isEmpty() ? Stream.of(POOLS + pool) : names.stream())
                 .map(name -> getIfIntact(name, PoolState::get))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElseThrow(() -> new ObjectStoreException(
-                        ObjectStoreException.Kind.DAMAGED,
-                        "the newest " + names.size() + " objects under " + states() + " are damaged, so the recovery"
-                                + " points of the pool's tables are unknown. Restore an intact version of one of"
-                                + " these objects",
-                        null));
+                .orElse(null);
     }
 
     /** The catalogue's version at the newest state; 0 when there is none. */

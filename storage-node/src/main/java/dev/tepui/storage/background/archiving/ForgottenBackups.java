@@ -40,7 +40,7 @@ final class ForgottenBackups {
             }
         }
         // A table has one SYSTEM backup, and a described one is at least as recent as the state.
-        PoolState state = PoolFiles.unlessDamaged(files::state, null);
+        PoolState state = files.intactState();
         if (state != null) {
             Catalogue catalogue = parts.latest();
             long nowMillis = parts.catalogue().millis().get().orElse(state.writtenAtMillis());

@@ -109,7 +109,7 @@ final class LostPoolTakeover implements ArchiveTask {
         record(UnaryOperator.identity());
     }
 
-    /** Fails for a predecessor without an intact state, until an administrator repairs it or declares it dead. */
+    /** Fails for a predecessor whose newest state is damaged, until that is repaired or the pool is declared dead. */
     private static OtherPool readPredecessor(PoolFiles other, Takeover takeover) {
         if (takeover.declaredLost().contains(other.pool())) {
             return OtherPool.salvage(other);
@@ -122,7 +122,8 @@ final class LostPoolTakeover implements ArchiveTask {
             }
             throw new ObjectStoreException(
                     failure.kind(),
-                    failure.getMessage() + ". To continue without point-in-time recovery of that pool's tables, add "
+                    failure.getMessage() + ". The newest recovery points of that pool's tables are unknown. Restore an"
+                            + " intact version of the object. To choose among older recovery points instead, add "
                             + other.pool() + " to spec.objectStore.recovery.lostPools of the StoragePool",
                     failure);
         }
@@ -133,7 +134,7 @@ final class LostPoolTakeover implements ArchiveTask {
      * for longer is not superseded: this pool may be a drill, whose tables must not replace those of production.
      */
     private void supersedeLateStates(PoolFiles other, long supersededMillis, long nowMillis) {
-        PoolState state = PoolFiles.unlessDamaged(other::state, null);
+        PoolState state = other.intactState();
         long lastWriteMillis = state == null ? 0 : state.writtenAtMillis();
         long shutdownEndMillis = supersededMillis + SILENCE_MILLIS;
         if (lastWriteMillis > supersededMillis
@@ -217,7 +218,7 @@ final class LostPoolTakeover implements ArchiveTask {
     }
 
     private PoolState ownState(long nowMillis) {
-        PoolState known = PoolFiles.unlessDamaged(parts.location().files()::state, null);
+        PoolState known = parts.location().files().intactState();
         return known == null ? new PoolState(nowMillis, List.of(), List.of()) : known;
     }
 

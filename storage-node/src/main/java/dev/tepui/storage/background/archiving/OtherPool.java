@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param state its newest intact state; an empty one if it has none
  * @param inventory as recorded, or derived from the state and the backups of a pool that has recorded none
- * @param isSalvaged whether all its states are damaged, so that the time of its last write is unknown
+ * @param isSalvaged whether its newest state is damaged, so that the time of its last write is unknown
  */
 record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, boolean isSalvaged) {
     /** The heartbeat of pools before version 10. */
@@ -33,28 +33,29 @@ record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, bool
     /**
      * Reads the pool's objects. Blocks.
      *
-     * @throws ObjectStoreException of kind DAMAGED if no state is intact. It is then unknown whether the pool still
-     *     runs, and which recovery points it has
+     * @throws ObjectStoreException of kind DAMAGED if the newest state is damaged. It is then unknown whether the pool
+     *     still runs, and which recovery points it has
      */
     static OtherPool read(PoolFiles files) {
         return of(files, Objects.requireNonNullElse(files.state(), NO_STATE));
     }
 
     /**
-     * Like {@link #read}, but accepts that no state is intact. The pool's tables then get no automatic recovery point,
-     * because their on-demand backups may be much older than the recovery points that are lost.
+     * Like {@link #read}, but accepts that the newest state is damaged. The pool's tables then get no automatic
+     * recovery point, because the remaining ones are older than those that are lost.
      */
     static OtherPool salvage(PoolFiles files) {
         PoolState state = PoolFiles.unlessDamaged(files::state, null);
         if (state != null) {
             return of(files, state);
         }
-        PoolInventory known = of(files, NO_STATE).inventory();
+        PoolState older = Objects.requireNonNullElse(files.intactState(), NO_STATE);
+        PoolInventory known = of(files, older).inventory();
         List<TableLineage> tables = known.tables().stream()
                 .map(table -> new TableLineage(table.name(), List.of(), table.regions()))
                 .toList();
         return new OtherPool(
-                files, NO_STATE, new PoolInventory(known.heartbeatMillis(), tables, known.superseded()), true);
+                files, older, new PoolInventory(known.heartbeatMillis(), tables, known.superseded()), true);
     }
 
     private static OtherPool of(PoolFiles files, PoolState state) {

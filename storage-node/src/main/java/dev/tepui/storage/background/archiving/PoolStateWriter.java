@@ -78,7 +78,7 @@ final class PoolStateWriter implements ArchiveTask {
         }
         PoolFiles files = parts.location().files();
         List<RestorableTable> tables = restorableTables(catalogue, now);
-        PoolState before = PoolFiles.unlessDamaged(files::state, null);
+        PoolState before = files.intactState();
         write(parts, new PoolState(now, tables, before == null ? List.of() : before.takenOver()));
         PoolState stored = files.state();
         if (stored == null || stored.writtenAtMillis() < now) {

@@ -208,7 +208,7 @@ public final class ShutdownArchiver {
     private boolean isInStore(long targetMillis) {
         Catalogue catalogue = parts.catalogue().current().get();
         PoolFiles files = parts.location().files();
-        PoolState state = files.state();
+        PoolState state = PoolFiles.unlessDamaged(files::state, null);
         return state != null
                 && RecoveryCoverage.of(catalogue, state).includes(targetMillis)
                 && files.backupIds()

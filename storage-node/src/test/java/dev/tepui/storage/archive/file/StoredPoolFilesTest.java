@@ -143,7 +143,8 @@ class StoredPoolFilesTest {
 
         assertThatThrownBy(lost::state)
                 .isInstanceOf(ObjectStoreException.class)
-                .hasMessageContaining("the newest 2 objects under pools/lost/states/ are damaged");
+                .hasMessageContainingAll("pools/lost/states/", "checksum");
+        assertThat(lost.intactState()).isNull();
     }
 
     @Test

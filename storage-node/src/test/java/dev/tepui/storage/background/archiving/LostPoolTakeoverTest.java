@@ -89,7 +89,8 @@ class LostPoolTakeoverTest {
         store.put(states.getFirst(), new byte[] {1, 2, 3});
 
         assertThat(states).hasSize(10);
-        assertThat(old.parts().location().files().state().writtenAtMillis()).isEqualTo(time.nowMillis() - 60_000);
+        assertThat(old.parts().location().files().intactState().writtenAtMillis())
+                .isEqualTo(time.nowMillis() - 60_000);
     }
 
     /** A deleted backup stays deleted, although the lost pool's description of it remains. */

@@ -138,6 +138,28 @@ class PredecessorRecoveryTest {
     }
 
     @Test
+    void shouldNeverChooseAnOlderStateBecauseTheNewestIsDamaged() {
+        time.pass(60_000);
+        live(old);
+        String newest = store.names().stream()
+                .filter(name -> name.startsWith("pools/old/states/"))
+                .findFirst()
+                .orElseThrow();
+        damage(newest);
+
+        assertThatThrownBy(() -> succeed(young)).hasMessageContainingAll(newest, "add old to");
+
+        declareOldLost();
+
+        assertThat(held(young)).containsExactly("orders");
+        assertThat(point(young, "orders")).as("the automatic recovery point").isEmpty();
+        assertThat(young.catalogue().backups().values())
+                .as("the recovery points that an administrator can choose")
+                .extracting(Backup::atMillis)
+                .containsExactly(130_000L);
+    }
+
+    @Test
     void shouldNotWaitForADamagedPoolThatAppearedLater() {
         live(young);
         store.put("catalogues/drill", new byte[] {1, 2, 3});
