@@ -1,21 +1,32 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.crd.v1alpha1.PoolArchiveStatus;
+import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.operator.nodeclient.NodeStatus;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Computes a pool's RPO for its status. */
 final class ArchiveStatusOf {
     private static final long STEP_SECONDS = 10;
     private static final int TABLES_MAX = 20;
 
+    /** The RPO can grow unnoticed until the members are polled again, which is after this time by default. */
+    private static final long POLL_SECONDS = 30;
+
+    private static final int DEFAULT_INTERVAL_SECONDS = 60;
+
+    /** A pool records its recovery points once per archive interval, and at least this often. */
+    private static final int RECORDING_MAX_SECONDS = 60;
+
     private ArchiveStatusOf() {}
 
     /** Null if no member reports an RPO: an earlier value would understate it. */
-    static PoolArchiveStatus compute(Collection<NodeStatus> members, PoolArchiveStatus beforeOrNull) {
+    static PoolArchiveStatus compute(
+            Collection<NodeStatus> members, PoolObjectStore storeOrNull, PoolArchiveStatus beforeOrNull) {
         Long before = beforeOrNull == null ? null : beforeOrNull.rpoSeconds();
         return members.stream()
                 .map(NodeStatus::objectStore)
@@ -25,11 +36,20 @@ final class ArchiveStatusOf {
                 // Two members report during a failover.
                 .max(Comparator.comparing(NodeStatus.Rpo::seconds, Comparator.nullsLast(Comparator.naturalOrder())))
                 .map(rpo -> new PoolArchiveStatus(
-                        rpo.seconds() == null ? null : steady(rpo.seconds(), before), listed(rpo.unprotectedTables())))
+                        rpo.seconds() == null ? null : steady(upperBound(rpo.seconds(), storeOrNull), before),
+                        listed(rpo.unprotectedTables())))
                 .orElse(null);
     }
 
-    /** An upper bound that survives small fluctuations, because each change is a write to the API server. */
+    /** A table that was just copied measures less than the RPO that it reaches within its first intervals. */
+    private static long upperBound(long measuredSeconds, PoolObjectStore storeOrNull) {
+        int interval = Optional.ofNullable(storeOrNull)
+                .map(PoolObjectStore::archiveIntervalSeconds)
+                .orElse(DEFAULT_INTERVAL_SECONDS);
+        return Math.max(measuredSeconds, interval + Math.min(interval, RECORDING_MAX_SECONDS)) + POLL_SECONDS;
+    }
+
+    /** A rounded value that survives small fluctuations, because each change is a write to the API server. */
     private static Long steady(long measured, Long beforeOrNull) {
         long rounded = Math.ceilDiv(measured, STEP_SECONDS) * STEP_SECONDS;
         boolean isStillClose =

@@ -59,6 +59,7 @@ public final class PoolStatusOf {
         status.setAccess(AccessStatusOf.compute(observed, now));
         status.setArchive(ArchiveStatusOf.compute(
                 observed.statuses(),
+                pool.getSpec().getObjectStore(),
                 before(pool).map(StoragePoolStatus::getArchive).orElse(null)));
         status.setAutoscaling(AutoscalingStatusOf.compute(
                 observed,

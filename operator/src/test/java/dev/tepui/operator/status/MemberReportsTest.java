@@ -140,15 +140,27 @@ class MemberReportsTest {
     void shouldShowASteadyUpperBoundOfTheRpo() {
         assertThat(archiveAfter("{'unprotectedTables': ['orders']}"))
                 .isEqualTo(new PoolArchiveStatus(null, List.of("orders")));
-        assertThat(Stream.of(61, 59, 71, 900, 62)
+        assertThat(Stream.of(131, 129, 141, 900, 132)
                         .map(seconds -> archiveAfter("{'seconds': " + seconds + ", 'unprotectedTables': []}"))
                         .toList())
                 .extracting(PoolArchiveStatus::rpoSeconds)
-                .containsExactly(70L, 70L, 80L, 900L, 70L);
+                .containsExactly(170L, 170L, 180L, 930L, 170L);
 
         reconcile(null);
 
         assertThat(pool.getStatus().getArchive()).as("unverified").isNull();
+    }
+
+    @Test
+    void shouldNotReportLessThanTheRpoThatANewTableWillReach() {
+        assertThat(rpoOfNewTable(5)).isEqualTo(40);
+        assertThat(rpoOfNewTable(null)).isEqualTo(150);
+        assertThat(rpoOfNewTable(300)).isEqualTo(390);
+    }
+
+    private long rpoOfNewTable(Integer intervalSeconds) {
+        pool.getSpec().setObjectStore(new PoolObjectStore(null, pool.getSpec().getObjectStore().volumeClaim(), null, null, intervalSeconds));
+        return archiveAfter("{'seconds': 3, 'unprotectedTables': []}").rpoSeconds();
     }
 
     private PoolArchiveStatus archiveAfter(String rpo) {
