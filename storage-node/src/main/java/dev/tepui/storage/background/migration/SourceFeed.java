@@ -98,7 +98,7 @@ final class SourceFeed implements AutoCloseable {
     }
 
     private void consume(Table table) throws InterruptedException {
-        OptionalLong foreign = table.migration().stage() == Migration.Stage.INBOUND ? apply() : watch(table);
+        OptionalLong foreign = table.migration().stage() == Migration.Stage.INBOUND ? apply(table) : watch(table);
         if (foreign.isPresent()) {
             status = status.caughtUp(pending.caughtUpMillis(), polledMillis);
             pending = null;
@@ -136,8 +136,8 @@ final class SourceFeed implements AutoCloseable {
         recorder.update(known -> known.withStream(follower.checkpoint(), 0));
     }
 
-    private OptionalLong apply() throws InterruptedException {
-        List<SourceChange> writes = writes(0);
+    private OptionalLong apply(Table table) throws InterruptedException {
+        List<SourceChange> writes = writes(table, 0);
         if (!writes.isEmpty()) {
             status = status.written(context.nowMillis());
             recordLast(writes);
@@ -152,6 +152,7 @@ final class SourceFeed implements AutoCloseable {
         Migration migration = table.migration();
         // Until it has caught up, a resumed follower can repeat changes from before the cutover.
         List<SourceChange> writes = writes(
+                table,
                 status.caughtUpMillis() == 0 ? migration.cutover().atMillis() - RECORD_TIME_PRECISION_MILLIS : 0);
         OptionalLong foreign = OptionalLong.of(writes.size());
         if (migration.reverseCapture() != null) {
@@ -171,11 +172,11 @@ final class SourceFeed implements AutoCloseable {
         return foreign;
     }
 
-    /** The source's time to live never stops, so its deletions neither delay a cutover nor count as foreign. */
-    private List<SourceChange> writes(long sinceMillis) {
-        return pending.changes().stream()
-                .filter(change -> !change.isExpiry() && change.atMillis() >= sinceMillis)
-                .toList();
+    private List<SourceChange> writes(Table table, long sinceMillis) throws InterruptedException {
+        return new ClientWrites(transfer.target(), table.timeToLive().desiredAttribute())
+                .among(pending.changes().stream()
+                        .filter(change -> change.atMillis() >= sinceMillis)
+                        .toList());
     }
 
     private void recordLast(List<SourceChange> writes) {
