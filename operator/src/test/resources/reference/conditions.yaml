@@ -492,6 +492,10 @@ events:
     object: Table, Backup
     meaning: >-
       The resource was deleted, and the table or backup remains in the pool because the deletion policy is `retain`.
+  RollbackStarted:
+    type: Warning
+    object: Table
+    meaning: A migrated table rejects writes again, because `spec.migration.primary` has changed back to `Source`.
   ScaledIn:
     type: Normal
     object: StoragePool

@@ -60,6 +60,10 @@ final class PoolProblems {
             .map(ConditionReason::value)
             .collect(Collectors.toSet());
 
+    /** A Table is not Ready during these phases of a healthy migration, which can take days. */
+    private static final Set<String> MIGRATING =
+            Set.of(ConditionReason.COPYING.value(), ConditionReason.VERIFYING.value());
+
     private PoolProblems() {}
 
     static List<Problem> of(ObservedPool observed, List<Member> members) {
@@ -113,7 +117,7 @@ final class PoolProblems {
 
     private static boolean isProblem(Condition condition) {
         if (ConditionType.READY.value().equals(condition.getType())) {
-            return !Conditions.isTrue(condition)
+            return !Conditions.isTrue(condition) && !MIGRATING.contains(condition.getReason())
                     || ConditionReason.DEGRADED.value().equals(condition.getReason());
         }
         return !INFORMATIONAL.contains(condition.getType())

@@ -8,6 +8,7 @@ import dev.tepui.cli.Golden;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScreensTest {
     private static final Instant NOW = Instant.parse("2026-12-23T14:05:00Z");
@@ -75,6 +78,22 @@ class ScreensTest {
         PoolView view = PoolView.of(new ObservedPool(pool, List.of(), Map.of(), tables, List.of(), NOW));
 
         Golden.assertMatches("out-status-with-migrations.txt", PoolScreen.of(view));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Copying, 0", "Verifying, 0", "SourceUnreachable, 1"})
+    void shouldReportOnlyAFailingMigrationAsAProblem(String reason, int problems) {
+        Table carts = migrating("carts", "Copying");
+        carts.getStatus()
+                .setConditions(List.of(new ConditionBuilder()
+                        .withType("Ready")
+                        .withStatus("False")
+                        .withReason(reason)
+                        .build()));
+
+        PoolView view = PoolView.of(new ObservedPool(pool, List.of(), Map.of(), List.of(carts), List.of(), NOW));
+
+        assertThat(view.problems()).hasSize(problems);
     }
 
     @Test

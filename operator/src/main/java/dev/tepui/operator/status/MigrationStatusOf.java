@@ -83,6 +83,27 @@ public final class MigrationStatusOf {
                 .ifPresent(known -> new MigrationFacts(spec, unlessEnded(known)).addTo(facts));
     }
 
+    /** The warning that an open table has become read-only. A rollback can end before a condition shows it. */
+    static Optional<Notice> rollback(Table table, TableStatus after) {
+        Migration spec = table.getSpec().getMigration();
+        boolean wasOpen = Optional.ofNullable(table.getStatus())
+                .map(TableStatus::getMigration)
+                .filter(MigrationStatusOf::isOpen)
+                .isPresent();
+        return Optional.ofNullable(after.getMigration())
+                .filter(migration -> wasOpen && !isOpen(migration))
+                .filter(migration -> spec != null && !Migration.TARGET.equals(spec.primary()))
+                .map(migration -> new Notice(
+                        true,
+                        "RollbackStarted",
+                        "The table rejects writes, and the source is the primary again. If that is not intended, set"
+                                + " spec.migration.primary to Target in the manifest."));
+    }
+
+    private static boolean isOpen(MigrationStatus migration) {
+        return MigrationStatus.CUT_OVER.equals(migration.phase());
+    }
+
     /** The longest delay until the next poll; empty unless a migration is out of sync. Every poll may be a write. */
     public static Optional<Duration> pollInterval(TableStatus status, Instant now) {
         if (!Conditions.isFalse(status.getConditions(), ConditionType.MIGRATION_SYNCED)) {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes the status of a Table from the observed state and the result of the plan. */
 public final class TableStatusOf {
@@ -190,7 +191,10 @@ public final class TableStatusOf {
 
     /** The events for the changes between the table's current status and the new one. */
     public static List<Notice> notices(Table table, TableStatus after) {
-        return Notice.between(conditionsBefore(table), after.getConditions());
+        return Stream.concat(
+                        MigrationStatusOf.rollback(table, after).stream(),
+                        Notice.between(conditionsBefore(table), after.getConditions()).stream())
+                .toList();
     }
 
     /** The event for an existing table without a resource that this resource has adopted. */
