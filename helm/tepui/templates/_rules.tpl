@@ -50,6 +50,11 @@
 
 {{- /* The operator's permissions on cluster-scoped resources. */ -}}
 {{- define "tepui.clusterRules" -}}
+# To keep the data of a resource that is being deleted together with its CRD.
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [tables.tepui.dev, backups.tepui.dev, storagepools.tepui.dev]
+  verbs: [get]
 # To check whether the node of a volume still exists.
 - apiGroups: [""]
   resources: [persistentvolumes]

@@ -133,6 +133,11 @@ rules:
   - apiGroups: [authorization.k8s.io]
     resources: [localsubjectaccessreviews]
     verbs: [create]
+  # To keep the data of a resource that is being deleted together with its CRD.
+  - apiGroups: [apiextensions.k8s.io]
+    resources: [customresourcedefinitions]
+    resourceNames: [tables.tepui.dev, backups.tepui.dev, storagepools.tepui.dev]
+    verbs: [get]
   # To check whether the node of a volume still exists.
   - apiGroups: [""]
     resources: [persistentvolumes]

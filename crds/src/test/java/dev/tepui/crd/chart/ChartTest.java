@@ -159,6 +159,7 @@ class ChartTest {
                         "core persistentvolumeclaims get,list,watch,patch,delete",
                         "core pods get,create,patch,delete",
                         "core namespaces get",
+                        "apiextensions.k8s.io customresourcedefinitions get",
                         "core persistentvolumes get",
                         "authentication.k8s.io tokenreviews create",
                         "core nodes list",

@@ -108,7 +108,7 @@ final class OperatorUnderTest implements AutoCloseable {
      * Installs the CRDs and waits until every kind is served. Until then, kube-apiserver responds with status 429.
      * Fabric8 then closes the connection, which another thread's request may already be using.
      */
-    private void installDefinitions() throws IOException, InterruptedException {
+    void installDefinitions() throws IOException, InterruptedException {
         List<String> kinds = List.of("storagepools", "tables", "globaltables", "backups", "backupschedules");
         for (String kind : kinds) {
             String yaml = Files.readString(PROJECT.root().resolve("crds/" + kind + ".tepui.dev-v1.yaml"));

@@ -50,12 +50,11 @@ public final class BackupObserver {
                 .filter(candidate -> PoolNames.of(candidate).equals(names))
                 .findFirst();
         Optional<PoolAccess> access = pool.flatMap(tokens::access);
-        boolean namespaceGoes = backup.getMetadata().getDeletionTimestamp() != null
-                && TerminatingNamespace.is(names.namespace(), context.getClient());
+        boolean cascading = CascadingDeletion.includes(backup, context.getClient());
         Optional<NodeResponse<BackupState>> inPool = access.filter(
-                        found -> pool.filter(Member::supportBackups).isPresent() && !namespaceGoes)
+                        found -> pool.filter(Member::supportBackups).isPresent() && !cascading)
                 .map(found -> inPool(backup, names, found));
-        return new ObservedBackup(backup, names, pool, access, inPool, namespaceGoes);
+        return new ObservedBackup(backup, names, pool, access, inPool, cascading);
     }
 
     /** All backups of the pool; empty if the pool is unreachable or does not support backups yet. */

@@ -17,9 +17,9 @@ import java.util.Optional;
  *
  * @param pool its specified or default pool, if that exists
  * @param access the connection details for the pool; empty if it does not exist or has no token yet
- * @param inPool the pool's response about the backup; empty if the pool was not queried because it is not bootstrapped,
- *     does not support backups yet, or is being deleted with its namespace
- * @param namespaceTerminating whether the namespace is terminating; only read for a Backup that is being deleted
+ * @param inPool the pool's response about the backup; empty if the pool was not queried because it is not bootstrapped
+ *     or does not support backups yet, or because the deletion is cascading
+ * @param cascading whether the Backup is being deleted with its namespace or its CRD
  */
 public record ObservedBackup(
         Backup backup,
@@ -27,7 +27,7 @@ public record ObservedBackup(
         Optional<StoragePool> pool,
         Optional<PoolAccess> access,
         Optional<NodeResponse<BackupState>> inPool,
-        boolean namespaceTerminating) {
+        boolean cascading) {
 
     public String uid() {
         return backup.getMetadata().getUid();

@@ -12,10 +12,10 @@ import java.util.Optional;
  * @param tableResources the names of the Table resources that use it
  * @param catalogue all tables in the pool, regardless of their origin; empty if the pool was not queried because
  *     resources remain anyway or no member is serving
- * @param namespaceTerminating whether the namespace is terminating, in which case nothing else is read
+ * @param cascading whether the pool is being deleted with its namespace or its CRD; nothing else is then read
  */
 public record ObservedPoolDeletion(
         StoragePool pool,
         List<String> tableResources,
         Optional<NodeResponse<List<TableState>>> catalogue,
-        boolean namespaceTerminating) {}
+        boolean cascading) {}

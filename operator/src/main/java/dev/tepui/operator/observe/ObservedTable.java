@@ -18,10 +18,9 @@ import java.util.Optional;
  * @param pool that pool, if it exists
  * @param access the connection details of the pool's members; empty if the pool does not exist or has no token yet
  * @param inPool the table state that the pool reports; empty if the pool was not queried because it is not bootstrapped
- *     yet or is being deleted with its namespace
+ *     yet or the deletion is cascading
  * @param conflicts other Table resources that claim the same table
- * @param namespaceTerminating whether the namespace is being deleted with all its contents; read only for a Table that
- *     is being deleted
+ * @param cascading whether the Table is being deleted with its namespace or its CRD
  * @param clusterZones the cluster's zones that can host a pool, best first; read only if a default pool must be created
  * @param origin the source of a missing table's items, or of its restore in place; empty if the pool needs none
  * @param secretProblems why members do not receive a Secret that the Table references, by the name of the Secret
@@ -33,7 +32,7 @@ public record ObservedTable(
         Optional<PoolAccess> access,
         Optional<NodeResponse<TableState>> inPool,
         ConflictingTables conflicts,
-        boolean namespaceTerminating,
+        boolean cascading,
         List<String> clusterZones,
         Optional<RestoreOrigin> origin,
         Map<String, String> secretProblems) {
@@ -68,7 +67,7 @@ public record ObservedTable(
                 access,
                 inPool,
                 conflicts,
-                namespaceTerminating,
+                cascading,
                 clusterZones,
                 other,
                 secretProblems);
@@ -83,7 +82,7 @@ public record ObservedTable(
                 access,
                 inPool,
                 conflicts,
-                namespaceTerminating,
+                cascading,
                 clusterZones,
                 origin,
                 problems);

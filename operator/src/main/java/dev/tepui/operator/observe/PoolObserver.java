@@ -179,7 +179,7 @@ public final class PoolObserver {
     public ObservedPoolDeletion observeDeletion(
             StoragePool pool, Context<StoragePool> context, KubernetesClient client) {
         PoolNames names = PoolNames.of(pool);
-        if (TerminatingNamespace.is(names.namespace(), client)) {
+        if (CascadingDeletion.includes(pool, client)) {
             return new ObservedPoolDeletion(pool, List.of(), Optional.empty(), true);
         }
         List<String> resources = client.resources(Table.class).inNamespace(names.namespace()).list().getItems().stream()

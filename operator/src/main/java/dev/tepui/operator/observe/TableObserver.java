@@ -62,11 +62,10 @@ public final class TableObserver {
                 .filter(candidate -> PoolNames.of(candidate).equals(names))
                 .findFirst();
         Optional<PoolAccess> access = pool.flatMap(tokens::access);
-        boolean namespaceGoes = table.getMetadata().getDeletionTimestamp() != null
-                && TerminatingNamespace.is(names.namespace(), context.getClient());
+        boolean cascading = CascadingDeletion.includes(table, context.getClient());
         // Members that are being stopped respond late or never, and their response is not needed.
         Optional<NodeResponse<TableState>> inPool = access.filter(
-                        found -> pool.filter(Member::areBootstrapped).isPresent() && !namespaceGoes)
+                        found -> pool.filter(Member::areBootstrapped).isPresent() && !cascading)
                 .map(found -> nodes.table(found, table.getSpec().getTableName()));
         boolean defaultPoolMissing = pool.isEmpty() && PoolNames.DEFAULT_POOL.equals(names.name());
         List<String> zones = defaultPoolMissing && !zonesAreKnown
@@ -75,7 +74,7 @@ public final class TableObserver {
         ConflictingTables namesakes = conflictingTables(table, inPool, context);
         Optional<RestoreOrigin> origin = inPool.flatMap(response -> RestoreOrigin.of(
                 table, response, new LiveSources(names.namespace(), context.getClient(), nodes, access.orElseThrow())));
-        return new ObservedTable(table, names, pool, access, inPool, namesakes, namespaceGoes, zones, origin, Map.of());
+        return new ObservedTable(table, names, pool, access, inPool, namesakes, cascading, zones, origin, Map.of());
     }
 
     /** How to reach a pool's members; empty while it has no token. */

@@ -1,26 +1,18 @@
 package dev.tepui.operator.observe;
 
-import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusCause;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Detects namespaces that are being deleted. */
+/** Recognizes the failures that a namespace causes while it is being deleted. */
 public final class TerminatingNamespace {
     /** The cause with which the NamespaceLifecycle admission controller rejects new objects in such a namespace. */
     private static final String NAMESPACE_TERMINATING = "NamespaceTerminating";
 
     private TerminatingNamespace() {}
-
-    /** Also true if the namespace no longer exists. Reads the Kubernetes API, so use it only for deletions. */
-    static boolean is(String name, KubernetesClient client) {
-        Namespace namespace = client.namespaces().withName(name).get();
-        return namespace == null || namespace.getMetadata().getDeletionTimestamp() != null;
-    }
 
     /** Whether a failure or one of its causes is due to a terminating namespace. Such a failure is not an error. */
     public static boolean isReasonOf(Throwable failure) {

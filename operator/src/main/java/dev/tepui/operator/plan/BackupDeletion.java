@@ -10,7 +10,7 @@ import dev.tepui.operator.observe.ObservedBackup;
 
 /** The plan for a Backup resource that is being deleted. */
 public sealed interface BackupDeletion {
-    /** Release the resource: the backup or the pool does not exist, or the namespace is terminating. */
+    /** Release the resource: the backup or the pool does not exist, or the deletion is cascading. */
     record Gone() implements BackupDeletion {}
 
     /** Release the resource and keep the backup, as its deletion policy specifies. */
@@ -23,8 +23,8 @@ public sealed interface BackupDeletion {
     record Delete(PoolAccess access, String id) implements BackupDeletion {}
 
     static BackupDeletion of(ObservedBackup observed) {
-        if (observed.namespaceTerminating()) {
-            // Backups may be needed soon after a namespace is deleted, so they stay in the object store.
+        if (observed.cascading()) {
+            // Backups may be needed soon after a namespace or CRD is deleted, so they stay in the object store.
             return new Gone();
         }
         if (Annotations.retains(observed.backup().getMetadata().getAnnotations())) {

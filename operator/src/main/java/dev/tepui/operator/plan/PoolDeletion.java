@@ -21,8 +21,8 @@ public sealed interface PoolDeletion {
     int NAMES_MAX = 5;
 
     static PoolDeletion decide(ObservedPoolDeletion observed) {
-        if (observed.namespaceTerminating()) {
-            // Nothing can keep the pods, and a namespace deletion leaves at most the volumes.
+        if (observed.cascading()) {
+            // Nothing can keep the pods, and the deletion of a namespace or CRD leaves at most the volumes.
             return new Go();
         }
         if (!observed.tableResources().isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 public sealed interface TableDeletion {
     String PROTECTION = "DeletionProtectionEnabled";
 
-    /** Release the resource: its table is not in the pool, or the pool is being deleted with its namespace. */
+    /** Release the resource: its table is not in the pool, or the deletion is cascading. */
     record Gone() implements TableDeletion {}
 
     /** Release the resource and keep the table, as its deletion policy specifies. */
@@ -44,9 +44,9 @@ public sealed interface TableDeletion {
 
     /** @param definition the definition from the spec */
     static TableDeletion of(ObservedTable observed, ObjectNode definition) {
-        if (observed.namespaceTerminating()) {
-            // The members stop regardless of deletion protection. Waiting for them would block the namespace forever,
-            // and deleting the table first would destroy data that the volumes' reclaim policy may keep.
+        if (observed.cascading()) {
+            // The data stays, so deletion protection does not apply. The members may be stopping, and waiting for them
+            // would block the deletion of the namespace or CRD forever.
             return new Gone();
         }
         Optional<TableState> state = observed.inPool()
