@@ -18,9 +18,12 @@ final class ServerCommand {
 
     private ServerCommand() {}
 
-    static List<String> serve(Settings settings, List<String> manifests) {
+    static List<String> serve(Settings settings, List<String> manifests, boolean throttling) {
         List<String> command = new ArrayList<>(tepui(settings));
         command.addAll(List.of("serve", "--port", "0", "--exit-on-stdin-close"));
+        if (!throttling) {
+            command.add("--no-throttling");
+        }
         for (String manifest : manifests) {
             command.add("--apply");
             command.add(Path.of(manifest).toAbsolutePath().normalize().toString());

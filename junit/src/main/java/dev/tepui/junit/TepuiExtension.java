@@ -77,8 +77,8 @@ final class TepuiExtension implements BeforeAllCallback, BeforeEachCallback, Aft
 
     private static synchronized ServerProcess startOrReuse(ExtensionContext owner) {
         Settings settings = new Settings(owner::getConfigurationParameter, System.getenv());
-        List<String> command = ServerCommand.serve(
-                settings, List.of(annotation(owner).orElseThrow().manifests()));
+        TepuiTest test = annotation(owner).orElseThrow();
+        List<String> command = ServerCommand.serve(settings, List.of(test.manifests()), test.throttling());
         ServerProcess server = SERVERS.get(command);
         if (server == null || !server.isRunning()) {
             server = ServerProcess.start(command, ServerProcess.START_TIMEOUT);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * {@code DynamoDbAsyncClient}, {@code DynamoDbStreamsClient} and {@code DynamoDbStreamsAsyncClient}, and a {@code URI}
  * marked {@link TepuiEndpoint}. The clients are shared, so do not close them.
  *
- * <p>Classes with the same {@link #manifests} share one server, which runs until the JVM exits. In a parallel run, the
- * tests with this annotation hold a resource lock and therefore run sequentially.
+ * <p>Classes with the same {@link #manifests} and {@link #throttling} share one server, which runs until the JVM exits.
+ * In a parallel run, the tests with this annotation hold a resource lock and therefore run sequentially.
  */
 @Documented
 @Inherited
@@ -37,4 +37,7 @@ public @interface TepuiTest {
      * the tests share the data that a {@code BeforeAll} method writes.
      */
     boolean resetBetweenTests() default true;
+
+    /** Controls whether the capacity limits of tables are enforced, as in DynamoDB. */
+    boolean throttling() default true;
 }

@@ -19,8 +19,14 @@ class ServerCommandTest {
 
     @Test
     void shouldApplyEachManifestWithAnInstalledServer() {
-        assertThat(ServerCommand.serve(variable("TEPUI_EXECUTABLE", "tepui"), List.of("/a", "/b/../c")))
+        assertThat(ServerCommand.serve(variable("TEPUI_EXECUTABLE", "tepui"), List.of("/a", "/b/../c"), true))
                 .containsExactly("tepui serve --port 0 --exit-on-stdin-close --apply /a --apply /c".split(" "));
+    }
+
+    @Test
+    void shouldDisableThrottling() {
+        assertThat(ServerCommand.serve(variable("TEPUI_EXECUTABLE", "tepui"), List.of(), false))
+                .endsWith("--no-throttling");
     }
 
     @Test

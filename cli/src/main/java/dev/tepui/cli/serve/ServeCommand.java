@@ -1,6 +1,7 @@
 package dev.tepui.cli.serve;
 
 import dev.tepui.storage.node.standalone.DeclaredTable;
+import dev.tepui.storage.node.standalone.StandaloneServer;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,8 +50,18 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--apply",
             paramLabel = "PATH",
-            description = "Creates or updates the tables of the Table manifests in a file or directory. Repeatable.")
+            description = "Creates or updates the tables that a file or directory defines. Repeatable.")
     private List<Path> manifests = new ArrayList<>();
+
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            defaultValue = "us-east-1",
+            description = "The region in ARNs and stream records. Defaults to us-east-1.")
+    private String region;
+
+    @Option(names = "--no-throttling", description = "Does not enforce the capacity limits of tables.")
+    private boolean noThrottling;
 
     @Option(names = "--dax", description = "Also serves DAX clients.")
     private boolean dax;
@@ -81,11 +92,17 @@ public final class ServeCommand implements Callable<Integer> {
         if (port != 0 && accelerator.equals(OptionalInt.of(port))) {
             throw new ParameterException(command.commandLine(), "--port and --dax-port must differ");
         }
+        if (!region.matches("[a-z0-9]+(-[a-z0-9]+)*")) {
+            throw new ParameterException(command.commandLine(), "--region must be a name such as eu-west-1");
+        }
         ServerProcess process = new ServerProcess();
         if (exitOnStdinClose) {
             process.stopWhenStdinCloses();
         }
-        return process.run(new ServerProcess.Options(data, address, port, accelerator), readManifests());
+        return process.run(
+                data,
+                directory -> new StandaloneServer.Settings(directory, address, port, accelerator, region, !noThrottling),
+                readManifests());
     }
 
     private OptionalInt acceleratorPort() {

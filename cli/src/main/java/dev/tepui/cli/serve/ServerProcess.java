@@ -9,15 +9,13 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * The life cycle of the process that runs the standalone server: its output, signals, temporary directory and exit
@@ -29,9 +27,6 @@ final class ServerProcess {
 
     /** The exit code for invalid manifests, as for a wrong option. */
     private static final int INVALID_INPUT = 2;
-
-    /** The options of the command; {@code dataOrNull} is null for a temporary directory. */
-    record Options(Path dataOrNull, InetAddress address, int port, OptionalInt daxPort) {}
 
     private final PrintStream out = System.out;
     private final CompletableFuture<Integer> stopRequested = new CompletableFuture<>();
@@ -68,14 +63,20 @@ final class ServerProcess {
         });
     }
 
-    /** Serves until a stop is requested, and returns the exit code. */
-    int run(Options options, CompletableFuture<List<DeclaredTable>> tables) {
+    /**
+     * Serves until a stop is requested, and returns the exit code.
+     *
+     * @param dataOrNull null for a temporary directory
+     * @param settings the settings for a data directory
+     */
+    int run(
+            Path dataOrNull,
+            Function<Path, StandaloneServer.Settings> settings,
+            CompletableFuture<List<DeclaredTable>> tables) {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAndHalt, "stop"));
         int code = ExitCode.UNEXPECTED;
-        try {
-            code = options.dataOrNull() == null
-                    ? serveInTemporaryDirectory(options, tables)
-                    : serve(options.dataOrNull(), options, tables);
+        try (TemporaryDirectory temporary = dataOrNull == null ? TemporaryDirectory.create() : null) {
+            code = serve(settings.apply(dataOrNull == null ? temporary.data() : dataOrNull), tables);
         } catch (IOException | RuntimeException failure) {
             code = reportFailure(failure);
         } finally {
@@ -92,23 +93,7 @@ final class ServerProcess {
                         .join());
     }
 
-    private int serveInTemporaryDirectory(Options options, CompletableFuture<List<DeclaredTable>> tables)
-            throws IOException {
-        Path directory = Files.createTempDirectory("tepui-");
-        try {
-            return serve(directory, options, tables);
-        } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
-    }
-
-    private int serve(Path directory, Options options, CompletableFuture<List<DeclaredTable>> tables) {
-        StandaloneServer.Settings settings =
-                new StandaloneServer.Settings(directory, options.address(), options.port(), options.daxPort());
+    private int serve(StandaloneServer.Settings settings, CompletableFuture<List<DeclaredTable>> tables) {
         try (StandaloneServer server = new StandaloneServer(settings, tables)) {
             server.failure().thenAccept(reason -> {
                 report("the server has failed: " + reason);
@@ -117,7 +102,7 @@ final class ServerProcess {
             CompletableFuture.anyOf(server.start().toCompletableFuture(), stopRequested)
                     .join();
             if (!stopRequested.isDone()) {
-                announce(server, options.address());
+                announce(server, settings.address());
             }
             return stopRequested.join();
         }

@@ -21,9 +21,13 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Reads the Table manifests of {@code --apply}, and translates them as the operator does. Single use. */
+/** Reads the table definitions of {@code --apply}, and translates them as the operator does. Single use. */
 final class TableManifests {
     private static final String API_VERSION = "tepui.dev/v1alpha1";
+
+    /** The Table of AWS Controllers for Kubernetes has the same spec. */
+    private static final String ACK_API_VERSION = "dynamodb.services.k8s.aws/v1alpha1";
+
     private static final Set<String> RESOURCE_FIELDS = Set.of("apiVersion", "kind", "metadata", "spec", "status");
 
     /** The owner of all declared tables, in the place of a resource's UID. */
@@ -75,15 +79,44 @@ final class TableManifests {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(file.toString())
                 .setSchema(new CoreSchema())
+                .setTagConstructors(AwsDefinitions.intrinsicFunctions())
                 .build();
         try (InputStream in = Files.newInputStream(file)) {
             for (Object document : new Load(settings).loadAllFromInputStream(in)) {
                 if (document != null) {
-                    readResource(file, document);
+                    readDocument(file, document);
                 }
             }
         } catch (YamlEngineException e) {
             throw new RejectedException(file.toString(), "invalid YAML: " + e.getMessage());
+        }
+    }
+
+    private void readDocument(Path file, Object document) {
+        if (!(document instanceof Map<?, ?> members) || members.containsKey("kind")) {
+            readResource(file, document);
+        } else if (members.get("Resources") instanceof Map<?, ?> resources) {
+            resources.forEach((id, resource) -> readTemplateResource(file + ": " + id, String.valueOf(id), resource));
+        } else {
+            Object table = Stream.of(members.get("Table"), members.get("TableDescription"), members)
+                    .filter(Map.class::isInstance)
+                    .findFirst()
+                    .orElseThrow();
+            if (!((Map<?, ?>) table).containsKey("TableName")) {
+                throw new RejectedException(
+                        file.toString(), "a document is not a table definition: it has no kind, TableName or Resources");
+            }
+            String source = file.toString();
+            declare(source, parser.parseRequest(source, AwsDefinitions.ofApi((ObjectNode) parser.checkedJson(source, table))));
+        }
+    }
+
+    private void readTemplateResource(String source, String logicalId, Object resource) {
+        if (resource instanceof Map<?, ?> members
+                && members.get("Type") instanceof String type
+                && AwsDefinitions.TYPES.contains(type)) {
+            ObjectNode request = AwsDefinitions.ofTemplate(source, logicalId, parser.checkedJson(source, resource), notices);
+            declare(source, parser.parseRequest(source, request));
         }
     }
 
@@ -105,7 +138,7 @@ final class TableManifests {
             items.forEach(item -> readResource(file, item));
         } else if (!kind.equals("Table")) {
             notices.accept(source + ": ignored, because only the kind Table is applied");
-        } else if (version.equals(API_VERSION)) {
+        } else if (version.equals(API_VERSION) || version.equals(ACK_API_VERSION)) {
             readTable(source, resource);
         } else if (version.isEmpty() || version.startsWith("tepui.dev/")) {
             throw new RejectedException(source, "apiVersion must be " + API_VERSION);
@@ -120,7 +153,10 @@ final class TableManifests {
                 throw new RejectedException(source, "unknown field " + (field instanceof String name ? name : "name"));
             }
         }
-        TableSpec spec = parser.parse(source, resource.get("spec"));
+        declare(source, parser.parse(source, resource.get("spec")));
+    }
+
+    private void declare(String source, TableSpec spec) {
         DeclaredTable other = tables.put(spec.getTableName(), new DeclaredTable(source, declaration(source, spec)));
         if (other != null) {
             throw new RejectedException(

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import dev.tepui.crd.definition.CreateTableShape;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.storage.node.standalone.DeclaredTable.RejectedException;
 import java.util.Arrays;
@@ -57,11 +58,28 @@ final class TableSpecParser {
             throw new RejectedException(source, "spec is required and must be an object");
         }
         checkStructure(source, fields, 0, VALUES_MAX);
+        TableSpec spec = convert(source, fields);
+        // A misspelled field has been reported as unknown by now.
         for (String field : List.of("tableName", "attributeDefinitions", "keySchema")) {
             if (fields.get(field) == null) {
                 throw new RejectedException(source, "spec." + field + " is required");
             }
         }
+        return spec;
+    }
+
+    /** Converts the members of a CreateTable request. */
+    TableSpec parseRequest(String source, JsonNode request) {
+        return parse(source, json.convertValue(CreateTableShape.rename(request, CreateTableShape::fieldOf), Map.class));
+    }
+
+    /** Converts a part of a YAML document, unless it is too large. */
+    JsonNode checkedJson(String source, Object yaml) {
+        checkStructure(source, yaml, 0, VALUES_MAX);
+        return json.valueToTree(yaml);
+    }
+
+    private TableSpec convert(String source, Map<?, ?> fields) {
         try {
             return json.convertValue(fields, TableSpec.class);
         } catch (IllegalArgumentException e) {

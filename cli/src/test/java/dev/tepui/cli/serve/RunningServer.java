@@ -30,8 +30,13 @@ public final class RunningServer implements AutoCloseable {
 
     /** Starts the process with its temporary files and its log in a new subdirectory of {@code parent}. */
     public RunningServer(Path parent, String... arguments) throws IOException {
+        this(parent, Files.createTempDirectory(parent, "tmp"), arguments);
+    }
+
+    /** Starts the process with {@code temporary} as its {@code TMPDIR}. */
+    RunningServer(Path parent, Path temporary, String... arguments) throws IOException {
         Path home = Files.createTempDirectory(parent, "server");
-        temporary = Files.createDirectory(home.resolve("tmp"));
+        this.temporary = temporary;
         errors = home.resolve("stderr");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -43,7 +48,9 @@ public final class RunningServer implements AutoCloseable {
                 "serve",
                 "--exit-on-stdin-close"));
         command.addAll(List.of(arguments));
-        process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(errors.toFile());
+        builder.environment().put("TMPDIR", temporary.toString());
+        process = builder.start();
         out = process.inputReader(StandardCharsets.UTF_8);
     }
 

@@ -26,6 +26,31 @@ class TableManifestsTest {
               keySchema: [{attributeName: id, keyType: HASH}]
             """;
 
+    private static final String TEMPLATE = """
+            AWSTemplateFormatVersion: 2010-09-09
+            Transform: AWS::Serverless-2016-10-31
+            Resources:
+              Handler:
+                Type: AWS::Serverless::Function
+                Properties: {Role: !GetAtt Role.Arn}
+              Orders:
+                Type: AWS::DynamoDB::Table
+                Properties:
+                  TableName: !Sub "${Stage}-orders"
+                  AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+                  KeySchema: [{AttributeName: id, KeyType: HASH}]
+                  ProvisionedThroughput: {ReadCapacityUnits: "5", WriteCapacityUnits: 5}
+                  StreamSpecification: {StreamViewType: NEW_IMAGE}
+                  TimeToLiveSpecification: {AttributeName: expires, Enabled: "true"}
+                  SSESpecification: {SSEEnabled: true, KMSMasterKeyId: !Ref Key}
+                  Tags: [{Key: stage, Value: !Ref Stage}]
+              Sessions:
+                Type: AWS::Serverless::SimpleTable
+                Properties:
+                  PrimaryKey: {Name: number, Type: Number}
+                  Tags: {team: shop}
+            """;
+
     @TempDir
     Path directory;
 
@@ -34,6 +59,7 @@ class TableManifestsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             billingMode:       | billing:                 | unknown field spec.billing
+            keySchema:         | keyschema:               | unknown field spec.keyschema
             keyType:           | type:                    | unknown field spec.keySchema[0].type
             metadata:          | meta:                    | unknown field meta
             PAY_PER_REQUEST    | FREE                     | spec.billingMode must be one of
@@ -50,6 +76,53 @@ class TableManifestsTest {
         assertThatThrownBy(() -> read(TABLE.replace(valid, invalid)))
                 .isInstanceOf(DeclaredTable.RejectedException.class)
                 .hasMessageContainingAll("tables.yaml", message);
+    }
+
+    @Test
+    void shouldReadATableOfAwsControllersForKubernetes() throws IOException {
+        assertThat(read(TABLE.replace("tepui.dev/", "dynamodb.services.k8s.aws/")))
+                .isEqualTo(read(TABLE));
+    }
+
+    @Test
+    void shouldReadTheInputOfCreateTableAndTheOutputOfDescribeTable() throws IOException {
+        String keys = """
+                "TableName": "Orders", "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+                "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],""";
+        String expected = read(TABLE).getFirst().json();
+
+        assertThat(read("{" + keys + "\"BillingMode\": \"PAY_PER_REQUEST\"}").getFirst().json())
+                .isEqualTo(expected);
+        assertThat(read("{\"Table\": {" + keys + """
+                        "TableStatus": "ACTIVE", "ItemCount": 3, "BillingModeSummary": {"BillingMode": "PAY_PER_REQUEST"},
+                        "ProvisionedThroughput": {"NumberOfDecreasesToday": 0, "ReadCapacityUnits": 0}}}""")
+                        .getFirst()
+                        .json())
+                .isEqualTo(expected);
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void shouldReadTheTablesOfATemplate() throws IOException {
+        List<DeclaredTable> tables = read(TEMPLATE);
+
+        assertThat(tables).hasSize(2);
+        assertThat(tables.getFirst().json())
+                .contains("\"TableName\":\"Orders\"", "\"ReadCapacityUnits\":5", "\"StreamEnabled\":true", "expires")
+                .doesNotContain("stage");
+        assertThat(tables.getLast().json()).contains("\"TableName\":\"Sessions\"", "\"N\"", "PAY_PER_REQUEST", "shop");
+        assertThat(notices).hasSize(2).anyMatch(notice -> notice.contains("named Orders"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            !Ref Units       | Ref
+            {Ref: Units}     | Ref
+            !If [Big, 50, 5] | Fn::If
+            """)
+    void shouldNameTheFunctionThatComputesANeededValue(String value, String function) {
+        assertThatThrownBy(() -> read(TEMPLATE.replace("\"5\"", value)))
+                .hasMessageContaining("Orders: ProvisionedThroughput uses the intrinsic function " + function);
     }
 
     @Test

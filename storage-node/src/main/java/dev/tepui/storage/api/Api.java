@@ -27,6 +27,7 @@ import dev.tepui.storage.api.scaling.ScalingOperations;
 import dev.tepui.storage.api.stream.StreamOperations;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.placement.Scheduler;
@@ -65,6 +66,7 @@ public final class Api {
             PoolMember pool,
             Scheduler scheduler,
             Provisioning provisioning,
+            TableCapacities capacities,
             ObjectStores objectStores,
             RegionLink link,
             AccessGate access,
@@ -199,7 +201,7 @@ public final class Api {
                         settings.collectionMaxBytes(),
                         pool.clock()::timestampMillis,
                         pool.placements()::poolVersion,
-                        pool.capacities(),
+                        parts.capacities(),
                         pool.hotKeys().counters(),
                         parts.link()),
                 others);

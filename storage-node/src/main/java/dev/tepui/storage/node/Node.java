@@ -217,6 +217,7 @@ public final class Node implements AutoCloseable {
                 pool,
                 scheduler,
                 provisioning,
+                extension.decorate(pool.capacities()),
                 objectStores,
                 regions.link(),
                 access.access(),

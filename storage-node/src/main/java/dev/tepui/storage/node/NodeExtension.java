@@ -2,6 +2,7 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,11 @@ public interface NodeExtension {
     /** Returns the provisioning that API requests use. */
     default Provisioning decorate(Provisioning provisioning) {
         return provisioning;
+    }
+
+    /** Returns the capacity limits that API requests are subject to. */
+    default TableCapacities decorate(TableCapacities capacities) {
+        return capacities;
     }
 
     /** Returns the value under which the client request token of a transaction is stored. */

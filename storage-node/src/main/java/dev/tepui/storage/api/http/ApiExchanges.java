@@ -207,7 +207,7 @@ final class ApiExchanges implements AutoCloseable {
             return;
         }
         body.memory().release();
-        if (request.method() == HttpMethod.GET) {
+        if (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) {
             sender.sendText(
                     request,
                     RequestIds.next(),

@@ -34,12 +34,14 @@ public final class ApiServer extends ClientServer {
         CompletionStage<?> handle(HttpServerRequest request);
     }
 
+    private final Vertx vertx;
     private final Parts parts;
     private final Map<String, Route> routes = new HashMap<>();
 
     /** Creates a server that is not yet listening. */
     public ApiServer(Vertx vertx, Parts parts) {
         super(vertx, parts.config());
+        this.vertx = vertx;
         this.parts = parts;
     }
 
@@ -51,6 +53,21 @@ public final class ApiServer extends ClientServer {
     /** Adds a route. Call before the server starts. */
     public void addRoute(String path, Route route) {
         routes.put(path, route);
+    }
+
+    /** Serves the port of this started server on a second address too, until Vert.x is closed. */
+    public CompletionStage<Integer> listenAlsoOn(String host) {
+        ApiServer other = new ApiServer(
+                vertx,
+                new Parts(
+                        ApiServerConfig.of(host, port(), 1),
+                        parts.dispatcher(),
+                        parts.access(),
+                        parts.observer(),
+                        parts.budget(),
+                        parts.multiRegion()));
+        other.routes.putAll(routes);
+        return other.start();
     }
 
     @Override

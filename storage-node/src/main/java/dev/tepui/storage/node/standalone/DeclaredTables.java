@@ -18,6 +18,9 @@ final class DeclaredTables {
     /** Allows for the backfill of a new index on existing data. */
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
+    private static final String ADVICE = ". The table exists in the data directory. To recreate it, start the server"
+            + " without --apply and delete the table, or delete that directory";
+
     private final Tables tables;
     private final TableSettler settler;
     private final Map<DeclaredTable, TableDeclaration> declarations = new LinkedHashMap<>();
@@ -52,7 +55,7 @@ final class DeclaredTables {
                 .thenCompose(reply -> switch (reply) {
                     case Reply.TableIs(Table table) -> settle(declared, table);
                     case Reply.Rejected rejected ->
-                        throw new DeclaredTable.RejectedException(declared.source(), rejected.message());
+                        throw new DeclaredTable.RejectedException(declared.source(), rejected.message() + (present == null ? "" : ADVICE));
                     default -> throw new IllegalStateException("unexpected reply from the catalogue: " + reply);
                 });
     }

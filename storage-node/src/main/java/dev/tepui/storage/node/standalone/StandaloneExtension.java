@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.NodeExtension;
+import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -22,6 +24,7 @@ final class StandaloneExtension implements NodeExtension {
 
     private final Executor blocking = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("standalone").factory());
+    private final boolean throttling;
     private final TokenScope tokens;
     private final CompletionStage<List<DeclaredTable>> declared;
     private volatile Host host;
@@ -30,7 +33,8 @@ final class StandaloneExtension implements NodeExtension {
     /** Used only on the blocking thread. */
     private DeclaredTables tables;
 
-    StandaloneExtension(TokenScope tokens, CompletionStage<List<DeclaredTable>> declared) {
+    StandaloneExtension(TokenScope tokens, CompletionStage<List<DeclaredTable>> declared, boolean throttling) {
+        this.throttling = throttling;
         this.tokens = tokens;
         this.declared = declared;
     }
@@ -51,6 +55,14 @@ final class StandaloneExtension implements NodeExtension {
     @Override
     public Provisioning decorate(Provisioning provisioning) {
         return new SettlingProvisioning(provisioning, () -> settler);
+    }
+
+    @Override
+    public TableCapacities decorate(TableCapacities capacities) {
+        AtomicBoolean hinted = new AtomicBoolean();
+        return throttling
+                ? table -> new HintingCapacity(capacities.of(table), table.name(), hinted)
+                : TableCapacities.UNLIMITED;
     }
 
     @Override

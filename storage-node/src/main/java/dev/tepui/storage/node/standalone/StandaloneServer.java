@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A pool of one member that accepts any credentials and opens only its client ports. Its directory contains:
@@ -29,9 +31,14 @@ public final class StandaloneServer implements AutoCloseable {
      * The settings of a server. A port of 0 selects a free one.
      *
      * @param daxPort empty to disable DAX
+     * @param throttling whether the capacity limits of tables are enforced
      */
-    public record Settings(Path directory, InetAddress address, int port, OptionalInt daxPort) {}
+    public record Settings(
+            Path directory, InetAddress address, int port, OptionalInt daxPort, String region, boolean throttling) {}
 
+    private static final Logger LOG = LoggerFactory.getLogger(StandaloneServer.class);
+
+    private final boolean isLocalhost;
     private final StandaloneExtension extension;
     private final Node node;
 
@@ -43,6 +50,7 @@ public final class StandaloneServer implements AutoCloseable {
     public StandaloneServer(Settings settings, CompletionStage<List<DeclaredTable>> tables) {
         Path directory = settings.directory().toAbsolutePath().normalize();
         Path buckets = directory.resolve("buckets");
+        isLocalhost = settings.address().getHostAddress().equals("127.0.0.1");
         try {
             Files.createDirectories(buckets);
         } catch (IOException e) {
@@ -51,7 +59,7 @@ public final class StandaloneServer implements AutoCloseable {
                     "cannot create the directory " + buckets + ": " + FailureText.of(e),
                     e);
         }
-        extension = new StandaloneExtension(new TokenScope(directory.resolve("token-scope")), tables);
+        extension = new StandaloneExtension(new TokenScope(directory.resolve("token-scope")), tables, settings.throttling());
         node = new Node(configuration(settings, directory.resolve("member"), buckets), extension);
     }
 
@@ -64,6 +72,7 @@ public final class StandaloneServer implements AutoCloseable {
             values.put("TEPUI_ACCELERATOR", "true");
             values.put("TEPUI_PORT_DAX", Integer.toString(port));
         });
+        values.put("TEPUI_REGION", settings.region());
         values.put("TEPUI_GROUPS", "1");
         // The budget follows the heap, whose limit may be the JVM's default. Caches take memory only when used.
         values.put("TEPUI_MEMORY_BYTES", Long.toString(Runtime.getRuntime().maxMemory() / 4 * 5 + (1L << 30)));
@@ -79,7 +88,17 @@ public final class StandaloneServer implements AutoCloseable {
     /** Starts the server. Completes when the declared tables are ACTIVE and the ports are open. */
     public CompletionStage<Void> start() {
         node.start();
-        return node.serving();
+        return node.serving().thenCompose(serving -> isLocalhost ? listenOnIpv6() : node.serving());
+    }
+
+    /** Clients may resolve {@code localhost} to either loopback address. Machines without IPv6 have only one. */
+    private CompletionStage<Void> listenOnIpv6() {
+        return extension.host().servers().api().listenAlsoOn("::1").handle((port, failure) -> {
+            if (failure != null) {
+                LOG.info("not listening on ::1 reason={}", FailureText.of(failure));
+            }
+            return null;
+        });
     }
 
     /** The port of the DynamoDB API, once started. */

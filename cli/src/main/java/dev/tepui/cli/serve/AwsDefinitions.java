@@ -1,0 +1,184 @@
+package dev.tepui.cli.serve;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.storage.node.standalone.DeclaredTable.RejectedException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.ConstructNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/** Converts the table definitions of AWS's own tools to the members of a CreateTable request. Pure. */
+final class AwsDefinitions {
+    static final String SIMPLE_TABLE = "AWS::Serverless::SimpleTable";
+
+    /** The resource types of CloudFormation and SAM that define a table. */
+    static final Set<String> TYPES = Set.of("AWS::DynamoDB::Table", "AWS::DynamoDB::GlobalTable", SIMPLE_TABLE);
+
+    /** Without these members, the table would behave differently. */
+    private static final List<String> NEEDED = List.of(
+            "TableName",
+            "AttributeDefinitions",
+            "KeySchema",
+            "LocalSecondaryIndexes",
+            "GlobalSecondaryIndexes",
+            "VectorIndexes",
+            "BillingMode",
+            "ProvisionedThroughput",
+            "StreamSpecification",
+            "TimeToLiveSpecification");
+
+    /** These members are omitted if a template computes them. */
+    private static final List<String> OPTIONAL = List.of(
+            "OnDemandThroughput", "PointInTimeRecoverySpecification", "Tags", "TableClass", "DeletionProtectionEnabled");
+
+    /** Members of a description or a template that only report a state, or have no effect on this server. */
+    private static final List<String> UNUSED = List.of(
+            "IndexArn",
+            "IndexStatus",
+            "IndexSizeBytes",
+            "ItemCount",
+            "Backfilling",
+            "LastIncreaseDateTime",
+            "LastDecreaseDateTime",
+            "NumberOfDecreasesToday",
+            "WarmThroughput",
+            "ResourcePolicy",
+            "ContributorInsightsSpecification",
+            "WriteProvisionedThroughputSettings",
+            "WriteOnDemandThroughputSettings");
+
+    private static final String ON_DEMAND = "PAY_PER_REQUEST";
+
+    private AwsDefinitions() {}
+
+    /** Reads the short form of an intrinsic function, such as {@code !Sub}, as its long form without arguments. */
+    static Map<Tag, ConstructNode> intrinsicFunctions() {
+        return Stream.of(("Ref Condition And Base64 Cidr Equals FindInMap ForEach GetAZs GetAtt If ImportValue Join"
+                                + " Length Not Or Select Split Sub ToJsonString Transform")
+                        .split(" "))
+                .collect(Collectors.toMap(
+                        name -> new Tag("!" + name),
+                        name -> node -> Map.of(name.equals("Ref") ? name : "Fn::" + name, "")));
+    }
+
+    /** Converts the input of {@code create-table}, or the table in the output of {@code describe-table}. */
+    static ObjectNode ofApi(ObjectNode table) {
+        ObjectNode request = table.deepCopy();
+        if (table.path("BillingModeSummary").has("BillingMode")) {
+            request.set("BillingMode", table.at("/BillingModeSummary/BillingMode"));
+        }
+        request.retain(Stream.concat(NEEDED.stream(), OPTIONAL.stream()).toList());
+        request.putIfAbsent("BillingMode", request.textNode("PROVISIONED"));
+        removeUnused(request, request.get("BillingMode").asText().equals(ON_DEMAND));
+        return request;
+    }
+
+    /**
+     * Converts a resource of a template, whose type is one of {@link #TYPES}.
+     *
+     * @param notices receives a message for each computed property that is ignored
+     */
+    static ObjectNode ofTemplate(String source, String logicalId, JsonNode resource, Consumer<String> notices) {
+        ObjectNode properties = resource.get("Properties") instanceof ObjectNode given
+                ? given.deepCopy()
+                : JsonNodeFactory.instance.objectNode();
+        if (functionIn(properties.path("TableName")).isPresent()) {
+            notices.accept(source + ": TableName is computed, so the table is named " + logicalId + ".");
+            properties.remove("TableName");
+        }
+        properties.putIfAbsent("TableName", properties.textNode(logicalId));
+        String type = resource.path("Type").asText();
+        if (type.equals(SIMPLE_TABLE)) {
+            expandSimpleTable(source, properties);
+        } else if (type.endsWith("GlobalTable")) {
+            // A provisioned global table has only autoscaling settings, which differ between regions.
+            properties.put("BillingMode", ON_DEMAND);
+        }
+        ObjectNode request = ofApi(properties);
+        NEEDED.forEach(name -> requireLiteral(source, name, request.path(name)));
+        for (String name : OPTIONAL) {
+            functionIn(request.path(name)).ifPresent(function -> {
+                notices.accept(source + ": " + name + ": ignored, because it uses " + function + ".");
+                request.remove(name);
+            });
+        }
+        if (request.get("StreamSpecification") instanceof ObjectNode stream) {
+            stream.put("StreamEnabled", true);
+        }
+        parseQuotedValues(request);
+        return request;
+    }
+
+    private static void expandSimpleTable(String source, ObjectNode properties) {
+        JsonNode key = properties.path("PrimaryKey");
+        requireLiteral(source, "PrimaryKey", key);
+        String name = key.path("Name").asText("id");
+        String type = key.path("Type").asText("String");
+        properties
+                .putArray("AttributeDefinitions")
+                .addObject()
+                .put("AttributeName", name)
+                .put("AttributeType", Map.of("String", "S", "Number", "N", "Binary", "B").getOrDefault(type, type));
+        properties.putArray("KeySchema").addObject().put("AttributeName", name).put("KeyType", "HASH");
+        properties.put("BillingMode", properties.has("ProvisionedThroughput") ? "PROVISIONED" : ON_DEMAND);
+        if (properties.get("Tags") instanceof ObjectNode tags) {
+            var list = properties.putArray("Tags");
+            tags.forEachEntry((tag, value) -> list.addObject().put("Key", tag).set("Value", value));
+        }
+    }
+
+    private static void requireLiteral(String source, String name, JsonNode value) {
+        functionIn(value).ifPresent(function -> {
+            throw new RejectedException(
+                    source,
+                    name + " uses the intrinsic function " + function + ", which the server cannot evaluate. Replace it"
+                            + " with a value");
+        });
+    }
+
+    private static Optional<String> functionIn(JsonNode value) {
+        return value.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> name.equals("Ref") || name.startsWith("Fn::"))
+                .findFirst()
+                .or(() -> value.valueStream()
+                        .flatMap(element -> functionIn(element).stream())
+                        .findFirst());
+    }
+
+    /** The description of an on-demand table has zero provisioned units. */
+    private static void removeUnused(JsonNode value, boolean isOnDemand) {
+        if (value instanceof ObjectNode members) {
+            members.remove(UNUSED);
+            if (isOnDemand) {
+                members.remove("ProvisionedThroughput");
+            }
+        }
+        value.forEach(element -> removeUnused(element, isOnDemand));
+    }
+
+    /** CloudFormation accepts numbers and booleans in quotes, and tag values without them. */
+    private static void parseQuotedValues(JsonNode value) {
+        if (value instanceof ObjectNode members) {
+            for (Map.Entry<String, JsonNode> member : List.copyOf(members.properties())) {
+                String name = member.getKey();
+                String text = member.getValue().asText();
+                if (name.matches(".*(Units|Days)") && text.matches("\\d{1,18}")) {
+                    members.put(name, Long.parseLong(text));
+                } else if (name.endsWith("Enabled") && text.matches("true|false")) {
+                    members.put(name, Boolean.parseBoolean(text));
+                } else if (name.equals("Value")) {
+                    members.put(name, text);
+                }
+            }
+        }
+        value.forEach(AwsDefinitions::parseQuotedValues);
+    }
+}

@@ -1,0 +1,102 @@
+package dev.tepui.cli.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+
+/** Runs {@code tepui serve} with the options that adapt it to a user's tests. */
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ServeOptionsTest {
+    private static final String ONE_UNIT = """
+            TableName: Orders
+            AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+            KeySchema: [{AttributeName: id, KeyType: HASH}]
+            ProvisionedThroughput: {ReadCapacityUnits: 1, WriteCapacityUnits: 1}
+            """;
+
+    /** Exceeds the burst capacity of five minutes. */
+    private static final Map<String, AttributeValue> LARGE =
+            Map.of("id", AttributeValue.fromS("1"), "text", AttributeValue.fromS("x".repeat(400_000)));
+
+    @TempDir
+    Path directory;
+
+    private String definition(String text) throws IOException {
+        return Files.writeString(directory.resolve("orders.yaml"), text).toString();
+    }
+
+    @Test
+    void shouldServeAnotherRegionWithoutThrottlingOnLocalhost() throws Exception {
+        try (RunningServer server = new RunningServer(
+                        directory, "--port=0", "--region=eu-west-1", "--no-throttling", "--apply", definition(ONE_UNIT));
+                DynamoDbClient db = server.client()) {
+            for (int put = 0; put < 5; put++) {
+                db.putItem(request -> request.tableName("Orders").item(LARGE));
+            }
+
+            assertThat(db.describeTable(request -> request.tableName("Orders")).table().tableArn())
+                    .startsWith("arn:aws:dynamodb:eu-west-1:");
+            boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
+            for (String host : hasIpv6 ? List.of("127.0.0.1", "[::1]") : List.of("127.0.0.1")) {
+                URI root = URI.create("http://" + host + ":" + server.endpoint().getPort());
+                assertThat(RunningServer.send(HttpRequest.newBuilder(root).HEAD()).statusCode())
+                        .as(host)
+                        .isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
+    void shouldExplainThrottlingAndAKeyThatHasChanged() throws Exception {
+        String data = "--data=" + directory.resolve("data");
+        try (RunningServer server = new RunningServer(directory, "--port=0", data, "--apply", definition(ONE_UNIT));
+                DynamoDbClient db = server.client()) {
+            db.putItem(request -> request.tableName("Orders").item(LARGE));
+            HttpRequest.Builder deletion = HttpRequest.newBuilder(server.endpoint())
+                    .header("X-Amz-Target", "DynamoDB_20120810.DeleteItem")
+                    .header("Content-Type", "application/x-amz-json-1.0")
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"TableName\":\"Orders\",\"Key\":{\"id\":{\"S\":\"1\"}}}"));
+
+            // The SDK would retry with a backoff.
+            assertThat(RunningServer.send(deletion).body()).contains("ProvisionedThroughputExceededException");
+            await().atMost(Duration.ofSeconds(60)).until(() -> server.errors().contains("--no-throttling"));
+        }
+
+        String changed = definition(ONE_UNIT.replace("AttributeName: id", "AttributeName: other"));
+        try (RunningServer server = new RunningServer(directory, "--port=0", data, "--apply", changed)) {
+            assertThat(server.awaitExit()).isEqualTo(2);
+            assertThat(server.errors().lines()).singleElement().asString().contains("To recreate it");
+        }
+    }
+
+    @Test
+    void shouldDeleteOnlyTheDirectoryOfAKilledServer() throws Exception {
+        Path shared = Files.createDirectory(directory.resolve("tmp"));
+        try (RunningServer first = new RunningServer(directory, shared, "--port=0")) {
+            first.line();
+            try (RunningServer killed = new RunningServer(directory, shared, "--port=0")) {
+                killed.line();
+                assertThat(shared.toFile().list()).hasSize(2);
+            }
+            try (RunningServer next = new RunningServer(directory, shared, "--port=0")) {
+                next.line();
+                assertThat(shared.toFile().list()).hasSize(2);
+            }
+        }
+    }
+}
