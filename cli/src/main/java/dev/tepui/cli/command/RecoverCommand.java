@@ -3,14 +3,15 @@ package dev.tepui.cli.command;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
+import dev.tepui.cli.kubernetes.StatusCheck;
 import dev.tepui.cli.manifest.Names;
+import dev.tepui.cli.view.CheckedPool;
 import dev.tepui.cli.view.Progress;
 import dev.tepui.cli.view.QuorumLossScreen;
 import dev.tepui.crd.v1alpha1.PoolQuorumLoss;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +50,7 @@ final class RecoverCommand extends ClusterCommand {
 
     @Override
     int run(Cluster cluster, Terminal terminal) throws IOException {
-        StoragePool pool = dryRun ? cluster.pool(name) : reconciled(cluster, cluster.pool(name));
+        StoragePool pool = reconciled(cluster, terminal, cluster.pool(name));
         PoolQuorumLoss loss = pool.getStatus() == null ? null : pool.getStatus().getQuorumLoss();
         if (loss == null) {
             terminal.result(pool, QuorumLossScreen.withoutLoss(pool));
@@ -76,16 +77,22 @@ final class RecoverCommand extends ClusterCommand {
     }
 
     /** The status is stale while the operator is down, and only a running operator can force a recovery. */
-    private static StoragePool reconciled(Cluster cluster, StoragePool pool) {
-        String request = Instant.now().toString();
-        cluster.annotate(pool, Names.RECONCILE_REQUESTED_AT, request);
-        return cluster.await(
-                pool,
-                state -> state.getStatus() != null
-                        && request.equals(state.getStatus().getLastHandledReconcileAt()),
-                RECONCILE_TIMEOUT,
-                "The operator has not updated the pool's status, so no recovery was requested. Check that the"
-                        + " operator runs, and that the pool is not paused.");
+    private StoragePool reconciled(Cluster cluster, Terminal terminal, StoragePool pool) {
+        CheckedPool checked = StatusCheck.run(cluster, pool, StatusCheck.QUICK);
+        if (checked.result() == CheckedPool.Result.STALE && !dryRun) {
+            terminal.note(checked.doubtWithRunbook() + " Waiting for another minute.");
+            checked = StatusCheck.run(cluster, pool, RECONCILE_TIMEOUT);
+        }
+        if (checked.result() == CheckedPool.Result.STALE) {
+            throw new CommandException(ExitCode.TIMEOUT, checked.doubtWithRunbook());
+        }
+        if (checked.result() == CheckedPool.Result.NOT_PERMITTED) {
+            if (!dryRun) {
+                throw new CommandException(checked.doubt());
+            }
+            terminal.note(checked.doubt());
+        }
+        return checked.pool();
     }
 
     private void confirm(Terminal terminal, StoragePool pool, PoolQuorumLoss loss) throws IOException {

@@ -2,6 +2,7 @@ package dev.tepui.cli.kubernetes;
 
 import dev.tepui.cli.failure.FailureText;
 import dev.tepui.cli.manifest.Names;
+import dev.tepui.cli.view.CheckedPool;
 import dev.tepui.cli.view.MemberMetrics;
 import dev.tepui.cli.view.ObservedPool;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -39,6 +40,10 @@ public final class PoolObserver {
         List<Table> tables = orNone(() -> cluster.list(Table.class), gaps).stream()
                 .filter(table -> Names.poolOf(table).equals(Names.of(pool)))
                 .toList();
+        CheckedPool checked = StatusCheck.run(cluster, pool, StatusCheck.QUICK);
+        if (checked.result() == CheckedPool.Result.NOT_PERMITTED) {
+            gaps.add(checked.doubt());
+        }
         Map<String, MemberMetrics> metrics = new HashMap<>();
         scrapes.forEach((pod, scrape) -> {
             try {
@@ -47,7 +52,7 @@ public final class PoolObserver {
                 gaps.add(FailureText.of(e));
             }
         });
-        return new ObservedPool(pool, pods, metrics, tables, gaps, Instant.now());
+        return new ObservedPool(checked, pods, metrics, tables, gaps, Instant.now());
     }
 
     private static <T> List<T> orNone(Supplier<List<T>> read, List<String> gaps) {

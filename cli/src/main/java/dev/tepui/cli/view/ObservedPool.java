@@ -14,9 +14,17 @@ import java.util.Map;
  * @param gaps why a part could not be read
  */
 public record ObservedPool(
-        StoragePool pool,
+        CheckedPool checked,
         List<Pod> pods,
         Map<String, MemberMetrics> metrics,
         List<Table> tables,
         List<String> gaps,
-        Instant now) {}
+        Instant now) {
+    public StoragePool pool() {
+        return checked.pool();
+    }
+
+    boolean isStale() {
+        return checked.result() == CheckedPool.Result.STALE;
+    }
+}

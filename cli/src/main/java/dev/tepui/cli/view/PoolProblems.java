@@ -71,7 +71,9 @@ final class PoolProblems {
         StoragePoolStatus status = Objects.requireNonNullElseGet(pool.getStatus(), StoragePoolStatus::new);
         String resource = "storagepool/" + Names.of(pool);
         List<Problem> problems = new ArrayList<>(ofConditions(resource, status.getConditions()));
-        if (!Objects.equals(status.getObservedGeneration(), pool.getMetadata().getGeneration())) {
+        if (observed.isStale()) {
+            problems.addFirst(new Problem(resource, "StatusStale", observed.checked().doubt(), CheckedPool.RUNBOOK));
+        } else if (!Objects.equals(status.getObservedGeneration(), pool.getMetadata().getGeneration())) {
             problems.add(new Problem(
                     resource,
                     "StatusStale",

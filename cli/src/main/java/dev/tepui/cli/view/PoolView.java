@@ -42,7 +42,7 @@ public record PoolView(
     /**
      * The pool as the operator reports it.
      *
-     * @param state the reason of the condition {@code Ready}
+     * @param state the reason of the condition {@code Ready}; {@code Unknown} if the status is stale
      * @param activity the message of the condition {@code Reconciling}
      */
     public record Summary(
@@ -112,7 +112,7 @@ public record PoolView(
                 observed.pool().getMetadata().getNamespace(),
                 Names.of(observed.pool()),
                 summary(status, observed),
-                Objects.requireNonNullElse(status.getZones(), List.of()),
+                observed.isStale() ? List.of() : Objects.requireNonNullElse(status.getZones(), List.of()),
                 Objects.requireNonNullElse(status.getRegions(), List.of()),
                 members,
                 observed.tables().stream().map(PoolView::row).toList(),
@@ -128,7 +128,7 @@ public record PoolView(
     private static Summary summary(StoragePoolStatus status, ObservedPool observed) {
         Conditions conditions = new Conditions(status.getConditions());
         return new Summary(
-                state(conditions),
+                observed.isStale() ? "Unknown" : state(conditions),
                 conditions
                         .find(ConditionType.RECONCILING)
                         .map(Condition::getMessage)
@@ -136,8 +136,8 @@ public record PoolView(
                 status.getEndpoint(),
                 status.getVersion() == null ? null : status.getVersion().current(),
                 status.getReplicationGroups(),
-                status.getGroupsWithLeader(),
-                status.getArchive() == null ? null : status.getArchive().rpoSeconds(),
+                observed.isStale() ? null : status.getGroupsWithLeader(),
+                observed.isStale() || status.getArchive() == null ? null : status.getArchive().rpoSeconds(),
                 certificateExpiry(observed).map(Instant::toString).orElse(null));
     }
 

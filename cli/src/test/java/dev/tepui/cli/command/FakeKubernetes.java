@@ -28,6 +28,7 @@ final class FakeKubernetes implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, ObjectNode> resources = new ConcurrentHashMap<>();
     private final List<String> writes = new CopyOnWriteArrayList<>();
+    private volatile boolean operatorRuns = true;
 
     FakeKubernetes() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
@@ -64,6 +65,10 @@ final class FakeKubernetes implements AutoCloseable {
         return resource;
     }
 
+    void stopOperator() {
+        operatorRuns = false;
+    }
+
     /** The bodies of all writes, except for requests to reconcile. */
     List<String> writes() {
         return writes;
@@ -92,7 +97,7 @@ final class FakeKubernetes implements AutoCloseable {
         JsonNode request = body.at("/metadata/annotations/tepui.dev~1reconcile-requested-at");
         if (request.isMissingNode()) {
             writes.add(body.toString());
-        } else {
+        } else if (operatorRuns) {
             resources.get(path).withObject("/status").set("lastHandledReconcileAt", request);
         }
         return resources.containsKey(path) ? resources.get(path) : body;

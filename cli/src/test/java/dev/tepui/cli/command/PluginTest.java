@@ -116,6 +116,18 @@ class PluginTest {
     }
 
     @Test
+    void shouldNotClaimQuorumWhileTheOperatorIsDown() throws IOException {
+        kubernetes.put("storagepools/default", Golden.text("in-pool.yaml"));
+        kubernetes.stopOperator();
+
+        Result result = run("", "recover --dry-run");
+
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("The operator does not respond", "#bring-the-operator-back");
+        assertThat(result.code()).isEqualTo(4);
+    }
+
+    @Test
     void shouldNotOfferAnImpossibleRecovery() {
         pool.withObject("/status/quorumLoss").remove("token");
 

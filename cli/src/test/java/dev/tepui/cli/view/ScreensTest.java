@@ -9,6 +9,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -75,7 +76,7 @@ class ScreensTest {
                         "CutOver, itemsCopied: 1200, itemsTotal: 1000, reverseLagSeconds: 2, lastVerification:"
                                 + " {completionTime: '2026-12-23T14:00:00Z', differences: 3, repaired: 3}"));
 
-        PoolView view = PoolView.of(new ObservedPool(pool, List.of(), Map.of(), tables, List.of(), NOW));
+        PoolView view = PoolView.of(new ObservedPool(current(), List.of(), Map.of(), tables, List.of(), NOW));
 
         Golden.assertMatches("out-status-with-migrations.txt", PoolScreen.of(view));
     }
@@ -91,9 +92,25 @@ class ScreensTest {
                         .withReason(reason)
                         .build()));
 
-        PoolView view = PoolView.of(new ObservedPool(pool, List.of(), Map.of(), List.of(carts), List.of(), NOW));
+        PoolView view = PoolView.of(new ObservedPool(current(), List.of(), Map.of(), List.of(carts), List.of(), NOW));
 
         assertThat(view.problems()).hasSize(problems);
+    }
+
+    @Test
+    void shouldNotShowAStaleStatusAsCurrent() {
+        pool.getMetadata()
+                .setManagedFields(List.of(new ManagedFieldsEntryBuilder()
+                        .withSubresource("status")
+                        .withTime("2026-12-23T11:00:00Z")
+                        .build()));
+        CheckedPool stale = new CheckedPool(pool, CheckedPool.Result.STALE);
+
+        PoolView view = PoolView.of(new ObservedPool(stale, List.of(), Map.of(), List.of(), List.of(), NOW));
+
+        assertThat(PoolScreen.of(view))
+                .contains("StatusStale", "last changed at 2026-12-23T11:00:00Z", "#bring-the-operator-back")
+                .doesNotContain("Serving", "Groups with leader", "ready)", "120 s");
     }
 
     @Test
@@ -131,7 +148,11 @@ class ScreensTest {
     }
 
     private PoolView view(List<Pod> pods, Map<String, MemberMetrics> metrics) {
-        return PoolView.of(new ObservedPool(pool, pods, metrics, List.of(table), List.of(), NOW));
+        return PoolView.of(new ObservedPool(current(), pods, metrics, List.of(table), List.of(), NOW));
+    }
+
+    private CheckedPool current() {
+        return new CheckedPool(pool, CheckedPool.Result.CURRENT);
     }
 
     private static Table migrating(String name, String phaseAndProgress) {

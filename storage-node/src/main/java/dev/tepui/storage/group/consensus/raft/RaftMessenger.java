@@ -83,6 +83,10 @@ final class RaftMessenger implements Messenger, AutoCloseable {
             return result;
         }
         Endpoint target = PeerIds.endpoint(address);
+        if (target.getPort() == 0) {
+            result.completeExceptionally(new NotSentException("not sent to the standalone server, which has no port"));
+            return result;
+        }
         client.connect(target).whenComplete((connected, failure) -> {
             if (failure == null) {
                 invoke(target, envelope, timeout, result);
