@@ -1462,8 +1462,8 @@ spec:
                 - "streamEnabled"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "Invalid StreamViewType: Stream ViewType must not be null\
-                    \ or empty when enabling streams."
+                - message: "One or more parameter values were invalid: Table is being\
+                    \ created with a stream enabled, UpdateViewType is required"
                   rule: "!self.streamEnabled || has(self.streamViewType)"
               tableClass:
                 description: "The table class: `STANDARD` or `STANDARD_INFREQUENT_ACCESS`.\
@@ -1572,8 +1572,7 @@ spec:
                   - "key"
                   type: "object"
                   x-kubernetes-validations:
-                  - message: "One or more parameter values were invalid: aws: prefixed\
-                      \ tag key names are not allowed for external use"
+                  - message: "Tag Key cannot be prefixed with aws:"
                     rule: "!self.key.matches('^[aA][wW][sS]:')"
                 maxItems: 50
                 type: "array"

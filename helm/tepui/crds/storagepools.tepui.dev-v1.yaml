@@ -72,6 +72,21 @@ spec:
                       \ a rolling restart."
                     type: "boolean"
                 type: "object"
+              allowedMigrationSources:
+                description: "The DynamoDB tables that migrations may access with\
+                  \ the members' AWS identity, as `region/table`. A final `*` matches\
+                  \ any rest, and an empty list allows none. Migrations with their\
+                  \ own Secret are not restricted. Defaults to all tables. A change\
+                  \ causes a rolling restart."
+                items:
+                  maxLength: 320
+                  type: "string"
+                  x-kubernetes-validations:
+                  - message: "an allowed migration source must be region/table, region/prefix*\
+                      \ or *"
+                    rule: "self.matches('^([*]|[a-z0-9-]+/([A-Za-z0-9_.-]+|[A-Za-z0-9_.-]*[*]))$')"
+                maxItems: 100
+                type: "array"
               audit:
                 description: "Controls the audit log. `Tables` logs table-level requests\
                   \ and all denied requests. `Items` also logs item requests, which\

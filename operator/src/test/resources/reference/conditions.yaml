@@ -14,7 +14,7 @@ reasons:
     action: Wait. If the reason persists, read the message.
     see: tables.md
   Updating:
-    StoragePool: Reconciling=True, ObjectStoreReachable=False, TLSReady=False, RegionsReachable=Unknown
+    StoragePool: Reconciling=True, ObjectStoreReachable=False, TLSReady=False, RegionsReachable=Unknown, AWSAccessRestricted=False
     Table: Reconciling=True, StreamSinksDelivering=Unknown, ReplicasSynced=Unknown, ACK.ResourceSynced=False
     GlobalTable: ReplicasSynced=Unknown
     action: Wait. If a rolling restart does not progress, check the pods in the message and the maintenance window.
@@ -203,6 +203,13 @@ reasons:
     StoragePool: AuthenticationRequired=False
     action: Give the listed clients credentials and permissions, then set `spec.authentication` to `Required`.
     see: security.md#migration-to-required-authentication
+  Unrestricted:
+    StoragePool: AWSAccessRestricted=False
+    action: Set the fields in the message. Without an AWS identity and an S3 object store, no action is needed.
+    see: migration.md#restricting-sources
+  Restricted:
+    StoragePool: AWSAccessRestricted=True
+    action: None.
   NobodyLooks:
     StoragePool: AuthenticationRequired=False
     action: To secure the pool, set `spec.authentication` to `Observe`, and later to `Required`.
@@ -212,7 +219,7 @@ reasons:
     action: Wait. If the reason persists, check that all members are running.
     see: pools.md#authentication-modes
   MembersUnreachable:
-    StoragePool: ObjectStoreReachable=Unknown, TLSReady=Unknown, AuthenticationRequired=Unknown, EncryptedAtRest=Unknown
+    StoragePool: ObjectStoreReachable=Unknown, TLSReady=Unknown, AuthenticationRequired=Unknown, EncryptedAtRest=Unknown, AWSAccessRestricted=Unknown
     action: Check the pods of the members in the message.
     see: pools.md#conditions
   SecretUnusable:

@@ -14,6 +14,12 @@ conditions:
   reason: MembersDiffer
   status: "False"
   type: AuthenticationRequired
+- lastTransitionTime: 2026-11-23T12:00:00Z
+  message: "If the members have an AWS identity, users of this pool can read what it can. Set spec.allowedMigrationSources."
+  observedGeneration: 2
+  reason: Unrestricted
+  status: "False"
+  type: AWSAccessRestricted
 endpoint: http://default.shop.svc:8000
 formed: true
 groupsWithLeader: 3

@@ -48,6 +48,7 @@ final class PoolProblems {
     private static final Set<String> EXPECTED = Stream.of(
                     ConditionReason.STRANGERS_PASS,
                     ConditionReason.NOBODY_LOOKS,
+                    ConditionReason.UNRESTRICTED,
                     ConditionReason.TABLE_ID_MISMATCH,
                     ConditionReason.CREATING,
                     ConditionReason.UPDATING,

@@ -35,11 +35,22 @@ final class StoragePoolSchema {
         names(root);
         members(root);
         fieldsOfAFormedPool(root);
+        migrationSources(root);
         TemplateSchema.refine(root);
         PeerSchema.refine(root);
         ObjectStoreSchema.refine(root);
         TlsSchema.refine(root);
         EncryptionSchema.refine(root);
+    }
+
+    private static void migrationSources(JSONSchemaProps root) {
+        JSONSchemaProps source = at(root, "spec.allowedMigrationSources").getItems().getSchema();
+        source.setMaxLength(320L);
+        addRules(
+                source,
+                rule(
+                        "self.matches('^([*]|[a-z0-9-]+/([A-Za-z0-9_.-]+|[A-Za-z0-9_.-]*[*]))$')",
+                        "an allowed migration source must be region/table, region/prefix* or *"));
     }
 
     private static void listsAndDefaults(JSONSchemaProps root) {

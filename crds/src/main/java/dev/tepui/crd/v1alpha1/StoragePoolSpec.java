@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -158,6 +159,12 @@ public final class StoragePoolSpec {
             + " groups in memory, at about 5 bytes per dimension. Defaults to 5. A change causes a rolling"
             + " restart.")
     private Integer vectorMemoryPercent;
+
+    @JsonPropertyDescription("The DynamoDB tables that migrations may access with the members' AWS identity, as"
+            + " `region/table`. A final `*` matches any rest, and an empty list allows none. Migrations with their own"
+            + " Secret are not restricted. Defaults to all tables. A change causes a rolling restart.")
+    @Size(max = 100)
+    private List<String> allowedMigrationSources;
 
     public List<PoolZone> getZones() {
         return zones;
@@ -373,5 +380,13 @@ public final class StoragePoolSpec {
 
     public void setVectorMemoryPercent(Integer vectorMemoryPercent) {
         this.vectorMemoryPercent = vectorMemoryPercent;
+    }
+
+    public List<String> getAllowedMigrationSources() {
+        return allowedMigrationSources;
+    }
+
+    public void setAllowedMigrationSources(List<String> allowedMigrationSources) {
+        this.allowedMigrationSources = allowedMigrationSources;
     }
 }

@@ -81,6 +81,9 @@ final class NodeConfiguration {
                 .ifPresent(wanted -> environment.put("TEPUI_AUDIT_LOG_LEVEL", auditLevel(wanted)));
         Optional.ofNullable(pool.getSpec().getVectorMemoryPercent())
                 .ifPresent(percent -> environment.put("TEPUI_VECTOR_MEMORY_PERCENT", percent.toString()));
+        Optional.ofNullable(pool.getSpec().getAllowedMigrationSources())
+                .map(sources -> sources.isEmpty() ? "none" : String.join(",", sources))
+                .ifPresent(sources -> environment.put("TEPUI_ALLOWED_MIGRATION_SOURCES", sources));
         return environment;
     }
 

@@ -22,6 +22,7 @@ import java.util.List;
  *     report it
  * @param regions the pools in other regions; null if there are none, or if the node's release does not report them
  * @param quorum the state needed to detect quorum loss; null if the node's release does not report it
+ * @param restrictions where users may use the node's credentials; null if its release does not report it
  * @param ready whether the node can serve requests: it is bootstrapped, and every local group has a known leader and is
  *     caught up
  */
@@ -47,7 +48,8 @@ public record NodeStatus(
         Encryption encryption,
         List<Region> regions,
         QuorumState quorum,
-        List<Group> groups) {
+        List<Group> groups,
+        Restrictions restrictions) {
 
     /** Number of the group that holds the catalogue of tables. */
     public static final int CATALOGUE_GROUP = -1;
@@ -57,6 +59,14 @@ public record NodeStatus(
     public NodeStatus {
         groups = groups == null ? List.of() : List.copyOf(groups);
     }
+
+    /**
+     * Where migrations, imports and exports may use a node's credentials.
+     *
+     * @param locations each ends with a slash
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Restrictions(List<String> migrationSources, List<String> locations) {}
 
     /**
      * The node's view of the pool's format version.

@@ -13,6 +13,7 @@ final class AllMembersCondition {
     private static final Set<ConditionType> ABOUT_ALL_MEMBERS = Set.of(
             ConditionType.ENCRYPTED_AT_REST,
             ConditionType.AUTHENTICATION_REQUIRED,
+            ConditionType.AWS_ACCESS_RESTRICTED,
             ConditionType.TLS_READY,
             ConditionType.OBJECT_STORE_REACHABLE);
 

@@ -305,7 +305,7 @@ public final class FakeNodeClient implements NodeClient {
                 null,
                 null,
                 null,
-                List.of());
+                List.of(), null);
     }
 
     private boolean fails(String call) {

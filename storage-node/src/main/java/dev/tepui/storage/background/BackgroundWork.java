@@ -43,6 +43,7 @@ import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
@@ -122,7 +123,7 @@ public final class BackgroundWork implements AutoCloseable {
      * @param archiveBacklogBytes the maximum size of unarchived changes; 0 for a tenth of the data volume
      */
     public record Limits(
-            long streamRetentionMillis, long collectionMaxBytes, long archiveMillis, long archiveBacklogBytes) {}
+            long streamRetentionMillis, long collectionMaxBytes, long archiveMillis, long archiveBacklogBytes, AllowedSources migrationSources) {}
 
     private final TableStepRunner tableWork;
     private final ChangeLogTrimmer trimming;
@@ -162,7 +163,7 @@ public final class BackgroundWork implements AutoCloseable {
                 scheduler);
         trimming = trimming(pool, scheduler, streamRetentionMillis);
         regions = new RegionWork(pool, scheduler, executor, parts.regions());
-        migrations = new MigrationWork(pool, scheduler, migrationParts(parts, credentials));
+        migrations = new MigrationWork(pool, scheduler, migrationParts(parts, credentials, limits));
         deliveries = new DeliveryScheduler(
                 new DeliveryScheduler.Parts(groups, scheduler, executor, parts.observer()),
                 new DeliveryScheduler.Scope(
@@ -242,9 +243,9 @@ public final class BackgroundWork implements AutoCloseable {
                         parts.objectStores().ofPool() != null));
     }
 
-    private static MigrationWork.Parts migrationParts(Parts parts, ExternalCredentials credentials) {
+    private static MigrationWork.Parts migrationParts(Parts parts, ExternalCredentials credentials, Limits limits) {
         return new MigrationWork.Parts(
-                credentials, parts.objectStores(), parts.exchange().model());
+                credentials, parts.objectStores(), parts.exchange().model(), limits.migrationSources());
     }
 
     private static ChangeLogTrimmer trimming(PoolMember pool, Scheduler scheduler, long retentionMillis) {

@@ -1,6 +1,7 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.model.item.ItemSize;
+import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
@@ -53,6 +54,7 @@ import java.util.function.Supplier;
  * @param archiveMillis TEPUI_ARCHIVE_SECONDS: the interval at which changes are copied to the object store, default 60
  * @param archiveBacklogBytes TEPUI_ARCHIVE_BACKLOG_BYTES: the maximum space on the data volume for changes that are not
  *     yet archived, default 0, which means a tenth of the volume
+ * @param migrationSources TEPUI_ALLOWED_MIGRATION_SOURCES: where migrations may use the pod's AWS identity, default all
  */
 public record Configuration(
         String pool,
@@ -83,7 +85,8 @@ public record Configuration(
         long stopDelayMillis,
         ObjectStoreSettings objectStore,
         long archiveMillis,
-        long archiveBacklogBytes) {
+        long archiveBacklogBytes,
+        AllowedSources migrationSources) {
 
     /** TCP ports. {@code lambda} is 0 if the Lambda Runtime API is not served. */
     public record Ports(int api, int raft, int admin, int lambda) {}
@@ -185,7 +188,7 @@ public record Configuration(
                 1_000 * read.number("TEPUI_STOP_DELAY_SECONDS", isLoopback(address) ? 0 : STOP_DELAY_SECONDS, 0, 30),
                 ObjectStoreSettings.from(read, region),
                 1_000 * read.number("TEPUI_ARCHIVE_SECONDS", 60, 1, 3_600),
-                read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50));
+                read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50), AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "*")));
         if (!read.problems.isEmpty()) {
             throw new InvalidException(read.problems);
         }

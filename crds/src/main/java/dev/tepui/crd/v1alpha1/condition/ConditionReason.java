@@ -104,6 +104,10 @@ public enum ConditionReason {
      * {@code status.access.refused} lists the clients that {@code Required} would reject.
      */
     STRANGERS_PASS("StrangersPass"),
+    /** Users of the pool can access every table or bucket that the members' AWS identity can, if they have one. */
+    UNRESTRICTED("Unrestricted"),
+    /** All members use their AWS identity only for the tables and buckets that the pool's spec lists. */
+    RESTRICTED("Restricted"),
     /**
      * The authentication mode is {@code None}: every client that reaches the pool has full access, and the pool does
      * not check or list clients.

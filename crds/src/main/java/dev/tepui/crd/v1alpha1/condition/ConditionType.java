@@ -32,6 +32,8 @@ public enum ConditionType {
     REGIONS_REACHABLE("RegionsReachable"),
     /** Whether clients must authenticate and are limited to their permissions. */
     AUTHENTICATION_REQUIRED("AuthenticationRequired"),
+    /** Whether migrations, imports and exports can use the members' AWS identity only for listed tables and buckets. */
+    AWS_ACCESS_RESTRICTED("AWSAccessRestricted"),
     /**
      * True while a Secret with a client access key, or with the credentials of a stream sink or a migration, is
      * unusable or cannot be generated; absent otherwise.

@@ -10,6 +10,7 @@ import dev.tepui.storage.background.migration.source.sdk.SdkSourceTable;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationSpec;
@@ -43,7 +44,7 @@ public final class MigrationWork implements AutoCloseable {
      * @param objectStores has the buckets of exports
      * @param model the API model, for parsing exports
      */
-    public record Parts(ExternalCredentials credentials, ObjectStores objectStores, Supplier<ApiModel> model) {}
+    public record Parts(ExternalCredentials credentials, ObjectStores objectStores, Supplier<ApiModel> model, AllowedSources allowed) {}
 
     /** A migration and its last saved progress. */
     public record Status(String table, Migration migration, MigrationProgress progress) {}
@@ -70,7 +71,7 @@ public final class MigrationWork implements AutoCloseable {
                 pool.tables(),
                 scheduler,
                 clock,
-                source -> SdkSourceTable.open(settings(source), parts.credentials(), clock),
+                source -> SdkSourceTable.open(settings(source, parts.allowed()), parts.credentials(), clock),
                 export -> ExportFiles.open(parts.objectStores(), parts.model(), export.bucket(), export.manifestKey()),
                 new PagePermits(Runtime.getRuntime().maxMemory()),
                 new LoadWindow());
@@ -78,13 +79,13 @@ public final class MigrationWork implements AutoCloseable {
         this.task = PeriodicTask.of(TASK, PERIOD_MILLIS, scheduler, this::reconcile);
     }
 
-    private static SourceSettings settings(MigrationSpec.Source source) {
+    private static SourceSettings settings(MigrationSpec.Source source, AllowedSources allowed) {
         return new SourceSettings(
                 source.tableName(),
                 source.region(),
                 source.endpoint(),
                 source.streamsEndpoint(),
-                source.credentialsSecretName());
+                source.credentialsSecretName(), allowed.contains(source.region(), source.tableName()));
     }
 
     /** Starts the task that starts and stops the runners. */

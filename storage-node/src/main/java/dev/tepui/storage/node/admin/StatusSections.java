@@ -1,7 +1,9 @@
 package dev.tepui.storage.node.admin;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
+import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.VersionState;
 import dev.tepui.storage.node.admin.NodeStatus.Section;
@@ -37,6 +39,17 @@ public final class StatusSections {
     /** Whether backups can be written and read, and what the pool holds back after a total loss. */
     public static Section objectStore(Supplier<ObjectStoreProbe.State> store, Supplier<Catalogue> catalogue) {
         return out -> write(out.name("objectStore"), store.get(), catalogue.get());
+    }
+
+    /** Where users' migrations, imports and exports may use the node's own credentials. */
+    public static Section restrictions(AllowedSources sources, List<StoreLocation> locations) {
+        return out -> {
+            out.name("restrictions").beginObject().name("migrationSources").beginArray();
+            sources.patterns().forEach(out::string);
+            out.endArray().name("locations").beginArray();
+            locations.forEach(location -> out.string(location.toString()));
+            out.endArray().endObject();
+        };
     }
 
     /** The certificates that the node uses. */

@@ -54,6 +54,13 @@ final class SourceCredentials implements AwsCredentialsProvider {
             throw missing("A source with an endpoint needs credentialsSecretName. The pod's AWS identity is used only"
                     + " for AWS's own endpoints.");
         }
+        if (!settings.allowsPodIdentity()) {
+            throw new SourceException(
+                    SourceException.Kind.ACCESS_DENIED,
+                    "The pool does not allow its own AWS identity for this source. Set credentialsSecretName, or add "
+                            + settings.region() + "/" + settings.tableName()
+                            + " to spec.allowedMigrationSources of the StoragePool.");
+        }
         try {
             return ofPod.resolveCredentials();
         } catch (ObjectStoreException | SdkException none) {

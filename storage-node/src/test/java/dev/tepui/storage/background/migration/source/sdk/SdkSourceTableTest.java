@@ -71,7 +71,7 @@ class SdkSourceTableTest {
         server.start();
         servers.add(server);
         String endpoint = scheme + "://127.0.0.1:" + server.getAddress().getPort();
-        settings = new SourceSettings("t", "eu-west-1", endpoint, null, "s");
+        settings = new SourceSettings("t", "eu-west-1", endpoint, null, "s", true);
         table = SdkSourceTable.open(settings, secrets::get, () -> 1);
     }
 
@@ -222,7 +222,7 @@ class SdkSourceTableTest {
     @Test
     void shouldSendNothingToAnEndpointWithoutASecret() {
         table = SdkSourceTable.open(
-                new SourceSettings("t", "eu-west-1", settings.endpoint(), null, null), secrets::get, () -> 1);
+                new SourceSettings("t", "eu-west-1", settings.endpoint(), null, null, true), secrets::get, () -> 1);
 
         assertThat(failure(table::describe)).hasMessageContaining("needs credentialsSecretName");
         assertThat(requests).isEmpty();

@@ -1,0 +1,58 @@
+package dev.tepui.operator.status;
+
+import dev.tepui.crd.v1alpha1.PoolObjectStore;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
+import dev.tepui.crd.v1alpha1.condition.ConditionReason;
+import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.nodeclient.NodeStatus;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Computes the condition that warns while users can choose what the members access with their AWS identity. */
+final class AwsAccessFact {
+    private static final ConditionType TYPE = ConditionType.AWS_ACCESS_RESTRICTED;
+
+    private AwsAccessFact() {}
+
+    static Fact of(StoragePoolSpec spec, Collection<NodeStatus> members) {
+        PoolObjectStore store = spec.getObjectStore();
+        boolean usesS3 = store != null && store.s3() != null;
+        List<String> open = new ArrayList<>();
+        if (allowsAll(spec.getAllowedMigrationSources())) {
+            open.add("spec.allowedMigrationSources");
+        }
+        if (usesS3 && allowsAll(store.allowedLocations())) {
+            open.add("spec.objectStore.allowedLocations");
+        }
+        if (!open.isEmpty()) {
+            return Fact.isFalse(
+                    TYPE,
+                    ConditionReason.UNRESTRICTED,
+                    "If the members have an AWS identity, users of this pool can read what it can. Set "
+                            + String.join(" and ", open) + ".");
+        }
+        boolean isEnforced = !members.isEmpty()
+                && members.stream()
+                        .map(NodeStatus::restrictions)
+                        .allMatch(reported -> reported != null
+                                && reported.migrationSources().equals(spec.getAllowedMigrationSources())
+                                && (!usesS3 || reported.locations().equals(asFolders(store.allowedLocations()))));
+        return isEnforced
+                ? Fact.isTrue(TYPE, ConditionReason.RESTRICTED, "All members enforce the allowed sources and locations.")
+                : Fact.isFalse(
+                        TYPE,
+                        ConditionReason.UPDATING,
+                        "Some members have not been restarted with the restrictions, or run a release without them.");
+    }
+
+    private static boolean allowsAll(List<String> allowedOrNull) {
+        return allowedOrNull == null || allowedOrNull.contains("*");
+    }
+
+    private static List<String> asFolders(List<String> locations) {
+        return locations.stream()
+                .map(location -> location.endsWith("/") ? location : location + "/")
+                .toList();
+    }
+}
