@@ -36,7 +36,11 @@ final class AwsDefinitions {
 
     /** These members are omitted if a template computes them. */
     private static final List<String> OPTIONAL = List.of(
-            "OnDemandThroughput", "PointInTimeRecoverySpecification", "Tags", "TableClass", "DeletionProtectionEnabled");
+            "OnDemandThroughput",
+            "PointInTimeRecoverySpecification",
+            "Tags",
+            "TableClass",
+            "DeletionProtectionEnabled");
 
     /** Members of a description or a template that only report a state, or have no effect on this server. */
     private static final List<String> UNUSED = List.of(
@@ -125,7 +129,9 @@ final class AwsDefinitions {
                 .putArray("AttributeDefinitions")
                 .addObject()
                 .put("AttributeName", name)
-                .put("AttributeType", Map.of("String", "S", "Number", "N", "Binary", "B").getOrDefault(type, type));
+                .put(
+                        "AttributeType",
+                        Map.of("String", "S", "Number", "N", "Binary", "B").getOrDefault(type, type));
         properties.putArray("KeySchema").addObject().put("AttributeName", name).put("KeyType", "HASH");
         properties.put("BillingMode", properties.has("ProvisionedThroughput") ? "PROVISIONED" : ON_DEMAND);
         if (properties.get("Tags") instanceof ObjectNode tags) {

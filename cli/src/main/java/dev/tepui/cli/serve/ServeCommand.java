@@ -101,7 +101,8 @@ public final class ServeCommand implements Callable<Integer> {
         }
         return process.run(
                 data,
-                directory -> new StandaloneServer.Settings(directory, address, port, accelerator, region, !noThrottling),
+                directory ->
+                        new StandaloneServer.Settings(directory, address, port, accelerator, region, !noThrottling),
                 readManifests());
     }
 

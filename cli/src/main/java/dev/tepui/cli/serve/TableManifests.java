@@ -104,10 +104,12 @@ final class TableManifests {
                     .orElseThrow();
             if (!((Map<?, ?>) table).containsKey("TableName")) {
                 throw new RejectedException(
-                        file.toString(), "a document is not a table definition: it has no kind, TableName or Resources");
+                        file.toString(),
+                        "a document is not a table definition: it has no kind, TableName or Resources");
             }
             String source = file.toString();
-            declare(source, parser.parseRequest(source, AwsDefinitions.ofApi((ObjectNode) parser.checkedJson(source, table))));
+            declare(source, parser.parseRequest(source, AwsDefinitions.ofApi((ObjectNode)
+                    parser.checkedJson(source, table))));
         }
     }
 
@@ -115,7 +117,8 @@ final class TableManifests {
         if (resource instanceof Map<?, ?> members
                 && members.get("Type") instanceof String type
                 && AwsDefinitions.TYPES.contains(type)) {
-            ObjectNode request = AwsDefinitions.ofTemplate(source, logicalId, parser.checkedJson(source, resource), notices);
+            ObjectNode request =
+                    AwsDefinitions.ofTemplate(source, logicalId, parser.checkedJson(source, resource), notices);
             declare(source, parser.parseRequest(source, request));
         }
     }

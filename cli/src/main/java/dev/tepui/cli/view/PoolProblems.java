@@ -73,8 +73,10 @@ final class PoolProblems {
         String resource = "storagepool/" + Names.of(pool);
         List<Problem> problems = new ArrayList<>(ofConditions(resource, status.getConditions()));
         if (observed.isStale()) {
-            problems.addFirst(new Problem(resource, "StatusStale", observed.checked().doubt(), CheckedPool.RUNBOOK));
-        } else if (!Objects.equals(status.getObservedGeneration(), pool.getMetadata().getGeneration())) {
+            problems.addFirst(
+                    new Problem(resource, "StatusStale", observed.checked().doubt(), CheckedPool.RUNBOOK));
+        } else if (!Objects.equals(
+                status.getObservedGeneration(), pool.getMetadata().getGeneration())) {
             problems.add(new Problem(
                     resource,
                     "StatusStale",

@@ -137,7 +137,9 @@ public record PoolView(
                 status.getVersion() == null ? null : status.getVersion().current(),
                 status.getReplicationGroups(),
                 observed.isStale() ? null : status.getGroupsWithLeader(),
-                observed.isStale() || status.getArchive() == null ? null : status.getArchive().rpoSeconds(),
+                observed.isStale() || status.getArchive() == null
+                        ? null
+                        : status.getArchive().rpoSeconds(),
                 certificateExpiry(observed).map(Instant::toString).orElse(null));
     }
 

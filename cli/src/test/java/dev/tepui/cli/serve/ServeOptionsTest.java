@@ -43,18 +43,26 @@ class ServeOptionsTest {
     @Test
     void shouldServeAnotherRegionWithoutThrottlingOnLocalhost() throws Exception {
         try (RunningServer server = new RunningServer(
-                        directory, "--port=0", "--region=eu-west-1", "--no-throttling", "--apply", definition(ONE_UNIT));
+                        directory,
+                        "--port=0",
+                        "--region=eu-west-1",
+                        "--no-throttling",
+                        "--apply",
+                        definition(ONE_UNIT));
                 DynamoDbClient db = server.client()) {
             for (int put = 0; put < 5; put++) {
                 db.putItem(request -> request.tableName("Orders").item(LARGE));
             }
 
-            assertThat(db.describeTable(request -> request.tableName("Orders")).table().tableArn())
+            assertThat(db.describeTable(request -> request.tableName("Orders"))
+                            .table()
+                            .tableArn())
                     .startsWith("arn:aws:dynamodb:eu-west-1:");
             boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
             for (String host : hasIpv6 ? List.of("127.0.0.1", "[::1]") : List.of("127.0.0.1")) {
                 URI root = URI.create("http://" + host + ":" + server.endpoint().getPort());
-                assertThat(RunningServer.send(HttpRequest.newBuilder(root).HEAD()).statusCode())
+                assertThat(RunningServer.send(HttpRequest.newBuilder(root).HEAD())
+                                .statusCode())
                         .as(host)
                         .isEqualTo(200);
             }
@@ -70,7 +78,8 @@ class ServeOptionsTest {
             HttpRequest.Builder deletion = HttpRequest.newBuilder(server.endpoint())
                     .header("X-Amz-Target", "DynamoDB_20120810.DeleteItem")
                     .header("Content-Type", "application/x-amz-json-1.0")
-                    .POST(HttpRequest.BodyPublishers.ofString("{\"TableName\":\"Orders\",\"Key\":{\"id\":{\"S\":\"1\"}}}"));
+                    .POST(HttpRequest.BodyPublishers.ofString(
+                            "{\"TableName\":\"Orders\",\"Key\":{\"id\":{\"S\":\"1\"}}}"));
 
             // The SDK would retry with a backoff.
             assertThat(RunningServer.send(deletion).body()).contains("ProvisionedThroughputExceededException");

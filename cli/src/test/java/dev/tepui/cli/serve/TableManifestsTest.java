@@ -91,14 +91,13 @@ class TableManifestsTest {
                 "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],""";
         String expected = read(TABLE).getFirst().json();
 
-        assertThat(read("{" + keys + "\"BillingMode\": \"PAY_PER_REQUEST\"}").getFirst().json())
-                .isEqualTo(expected);
-        assertThat(read("{\"Table\": {" + keys + """
-                        "TableStatus": "ACTIVE", "ItemCount": 3, "BillingModeSummary": {"BillingMode": "PAY_PER_REQUEST"},
-                        "ProvisionedThroughput": {"NumberOfDecreasesToday": 0, "ReadCapacityUnits": 0}}}""")
+        assertThat(read("{" + keys + "\"BillingMode\": \"PAY_PER_REQUEST\"}")
                         .getFirst()
                         .json())
                 .isEqualTo(expected);
+        assertThat(read("{\"Table\": {" + keys + """
+                        "TableStatus": "ACTIVE", "ItemCount": 3, "BillingModeSummary": {"BillingMode": "PAY_PER_REQUEST"},
+                        "ProvisionedThroughput": {"NumberOfDecreasesToday": 0, "ReadCapacityUnits": 0}}}""").getFirst().json()).isEqualTo(expected);
         assertThat(notices).isEmpty();
     }
 

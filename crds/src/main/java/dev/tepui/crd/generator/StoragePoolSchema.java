@@ -44,7 +44,8 @@ final class StoragePoolSchema {
     }
 
     private static void migrationSources(JSONSchemaProps root) {
-        JSONSchemaProps source = at(root, "spec.allowedMigrationSources").getItems().getSchema();
+        JSONSchemaProps source =
+                at(root, "spec.allowedMigrationSources").getItems().getSchema();
         source.setMaxLength(320L);
         addRules(
                 source,

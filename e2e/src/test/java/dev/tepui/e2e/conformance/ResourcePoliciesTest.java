@@ -30,7 +30,8 @@ class ResourcePoliciesTest {
     private String canonical(String action) {
         return """
                 {"Version":"2012-10-17","Statement":[{"Effect":"Allow",\
-                "Principal":{"AWS":"arn:aws:iam::000000000000:root"},"Action":"dynamodb:%s","Resource":"%s"}]}""".formatted(action, arn);
+                "Principal":{"AWS":"arn:aws:iam::000000000000:root"},\
+                "Action":"dynamodb:%s","Resource":"%s"}]}""".formatted(action, arn);
     }
 
     private String put(String policy) {

@@ -195,15 +195,24 @@ class ProvisioningProcessTest {
     @Test
     void shouldFindAResourceNameForEveryTableName() throws Exception {
         Map<String, String> expected = Map.of(
-                "plain-name", "plain-name",
-                "with.dots", "with.dots",
-                "UpperCase", "uppercase",
-                "under_score", "under-score-[0-9a-f]{8}",
-                "-dash-", "dash-[0-9a-f]{8}",
-                "two..dots", "two-dots-[0-9a-f]{8}",
-                "___", "t-[0-9a-f]{8}",
-                "a".repeat(253), "a{253}",
-                "b".repeat(255), "b{244}-[0-9a-f]{8}");
+                "plain-name",
+                "plain-name",
+                "with.dots",
+                "with.dots",
+                "UpperCase",
+                "uppercase",
+                "under_score",
+                "under-score-[0-9a-f]{8}",
+                "-dash-",
+                "dash-[0-9a-f]{8}",
+                "two..dots",
+                "two-dots-[0-9a-f]{8}",
+                "___",
+                "t-[0-9a-f]{8}",
+                "a".repeat(253),
+                "a{253}",
+                "b".repeat(255),
+                "b{244}-[0-9a-f]{8}");
         Map<String, String> resources = new HashMap<>();
         for (String tableName : expected.keySet()) {
             Set<String> before = resources();

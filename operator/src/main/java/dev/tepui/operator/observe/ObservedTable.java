@@ -61,31 +61,13 @@ public record ObservedTable(
     /** Returns a copy with a different restore origin. */
     public ObservedTable with(Optional<RestoreOrigin> other) {
         return new ObservedTable(
-                table,
-                poolNames,
-                pool,
-                access,
-                inPool,
-                conflicts,
-                cascading,
-                clusterZones,
-                other,
-                secretProblems);
+                table, poolNames, pool, access, inPool, conflicts, cascading, clusterZones, other, secretProblems);
     }
 
     /** Returns a copy with the problems of its Secrets. */
     public ObservedTable withSecretProblems(Map<String, String> problems) {
         return new ObservedTable(
-                table,
-                poolNames,
-                pool,
-                access,
-                inPool,
-                conflicts,
-                cascading,
-                clusterZones,
-                origin,
-                problems);
+                table, poolNames, pool, access, inPool, conflicts, cascading, clusterZones, origin, problems);
     }
 
     public String tableName() {

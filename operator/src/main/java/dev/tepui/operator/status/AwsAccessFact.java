@@ -39,7 +39,8 @@ final class AwsAccessFact {
                                 && reported.migrationSources().equals(spec.getAllowedMigrationSources())
                                 && (!usesS3 || reported.locations().equals(asFolders(store.allowedLocations()))));
         return isEnforced
-                ? Fact.isTrue(TYPE, ConditionReason.RESTRICTED, "All members enforce the allowed sources and locations.")
+                ? Fact.isTrue(
+                        TYPE, ConditionReason.RESTRICTED, "All members enforce the allowed sources and locations.")
                 : Fact.isFalse(
                         TYPE,
                         ConditionReason.UPDATING,

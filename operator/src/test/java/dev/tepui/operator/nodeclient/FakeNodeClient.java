@@ -305,7 +305,8 @@ public final class FakeNodeClient implements NodeClient {
                 null,
                 null,
                 null,
-                List.of(), null);
+                List.of(),
+                null);
     }
 
     private boolean fails(String call) {

@@ -23,7 +23,9 @@ class AwsAccessFactTest {
     private static Fact fact(String spec, String... members) {
         return AwsAccessFact.of(
                 parse(spec, StoragePoolSpec.class),
-                Stream.of(members).map(member -> parse(member, NodeStatus.class)).toList());
+                Stream.of(members)
+                        .map(member -> parse(member, NodeStatus.class))
+                        .toList());
     }
 
     @Test

@@ -159,7 +159,9 @@ class MemberReportsTest {
     }
 
     private long rpoOfNewTable(Integer intervalSeconds) {
-        pool.getSpec().setObjectStore(new PoolObjectStore(null, pool.getSpec().getObjectStore().volumeClaim(), null, null, intervalSeconds));
+        pool.getSpec()
+                .setObjectStore(new PoolObjectStore(
+                        null, pool.getSpec().getObjectStore().volumeClaim(), null, null, intervalSeconds));
         return archiveAfter("{'seconds': 3, 'unprotectedTables': []}").rpoSeconds();
     }
 

@@ -123,7 +123,11 @@ public final class BackgroundWork implements AutoCloseable {
      * @param archiveBacklogBytes the maximum size of unarchived changes; 0 for a tenth of the data volume
      */
     public record Limits(
-            long streamRetentionMillis, long collectionMaxBytes, long archiveMillis, long archiveBacklogBytes, AllowedSources migrationSources) {}
+            long streamRetentionMillis,
+            long collectionMaxBytes,
+            long archiveMillis,
+            long archiveBacklogBytes,
+            AllowedSources migrationSources) {}
 
     private final TableStepRunner tableWork;
     private final ChangeLogTrimmer trimming;

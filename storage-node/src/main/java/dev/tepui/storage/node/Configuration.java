@@ -188,7 +188,8 @@ public record Configuration(
                 1_000 * read.number("TEPUI_STOP_DELAY_SECONDS", isLoopback(address) ? 0 : STOP_DELAY_SECONDS, 0, 30),
                 ObjectStoreSettings.from(read, region),
                 1_000 * read.number("TEPUI_ARCHIVE_SECONDS", 60, 1, 3_600),
-                read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50), AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "*")));
+                read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50),
+                AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "*")));
         if (!read.problems.isEmpty()) {
             throw new InvalidException(read.problems);
         }

@@ -230,7 +230,8 @@ public final class Node implements AutoCloseable {
                 configuration.streamRetentionMillis(),
                 configuration.collectionMaxBytes(),
                 configuration.archiveMillis(),
-                configuration.archiveBacklogBytes(), configuration.migrationSources());
+                configuration.archiveBacklogBytes(),
+                configuration.migrationSources());
     }
 
     private ObjectStoreProbe storeCheck(ObjectStores plain) {
@@ -274,7 +275,8 @@ public final class Node implements AutoCloseable {
         status.add(StatusSections.disk(pool.resourcePressure()::disk));
         status.add(StatusSections.load(load::load));
         status.add(StatusSections.objectStore(this::objectStore, pool.tables()::current));
-        status.add(StatusSections.restrictions(configuration.migrationSources(), configuration.objectStore().allowed()));
+        status.add(StatusSections.restrictions(
+                configuration.migrationSources(), configuration.objectStore().allowed()));
         status.add(StatusSections.tls(this::tlsState));
         status.add(StatusSections.access(access::state));
         status.add(StatusSections.encryption(encryption::state));

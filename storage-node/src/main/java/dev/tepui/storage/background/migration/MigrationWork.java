@@ -44,7 +44,11 @@ public final class MigrationWork implements AutoCloseable {
      * @param objectStores has the buckets of exports
      * @param model the API model, for parsing exports
      */
-    public record Parts(ExternalCredentials credentials, ObjectStores objectStores, Supplier<ApiModel> model, AllowedSources allowed) {}
+    public record Parts(
+            ExternalCredentials credentials,
+            ObjectStores objectStores,
+            Supplier<ApiModel> model,
+            AllowedSources allowed) {}
 
     /** A migration and its last saved progress. */
     public record Status(String table, Migration migration, MigrationProgress progress) {}
@@ -85,7 +89,8 @@ public final class MigrationWork implements AutoCloseable {
                 source.region(),
                 source.endpoint(),
                 source.streamsEndpoint(),
-                source.credentialsSecretName(), allowed.contains(source.region(), source.tableName()));
+                source.credentialsSecretName(),
+                allowed.contains(source.region(), source.tableName()));
     }
 
     /** Starts the task that starts and stops the runners. */

@@ -55,7 +55,8 @@ final class DeclaredTables {
                 .thenCompose(reply -> switch (reply) {
                     case Reply.TableIs(Table table) -> settle(declared, table);
                     case Reply.Rejected rejected ->
-                        throw new DeclaredTable.RejectedException(declared.source(), rejected.message() + (present == null ? "" : ADVICE));
+                        throw new DeclaredTable.RejectedException(
+                                declared.source(), rejected.message() + (present == null ? "" : ADVICE));
                     default -> throw new IllegalStateException("unexpected reply from the catalogue: " + reply);
                 });
     }

@@ -59,7 +59,8 @@ public final class StandaloneServer implements AutoCloseable {
                     "cannot create the directory " + buckets + ": " + FailureText.of(e),
                     e);
         }
-        extension = new StandaloneExtension(new TokenScope(directory.resolve("token-scope")), tables, settings.throttling());
+        extension = new StandaloneExtension(
+                new TokenScope(directory.resolve("token-scope")), tables, settings.throttling());
         node = new Node(configuration(settings, directory.resolve("member"), buckets), extension);
     }
 

@@ -141,12 +141,9 @@ class PredecessorRecoveryTest {
     void shouldNeverChooseAnOlderStateBecauseTheNewestIsDamaged() {
         time.pass(60_000);
         live(old);
-        String newest = store.names().stream()
-                .filter(name -> name.startsWith("pools/old/states/"))
-                .findFirst()
-                .orElseThrow();
+        long version = old.parts().location().files().version();
+        String newest = "pools/old/states/" + (Long.MAX_VALUE - version);
         damage(newest);
-
         assertThatThrownBy(() -> succeed(young)).hasMessageContainingAll(newest, "add old to");
 
         declareOldLost();

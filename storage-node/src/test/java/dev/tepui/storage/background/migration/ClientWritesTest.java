@@ -40,8 +40,7 @@ class ClientWritesTest {
         SourceChange put = new SourceChange(TestItems.key(5), expiringAt(5, 1), NOW_SECONDS * 1_000, false);
         List<SourceChange> changes = List.of(expired, put, live, deletion(6, true), absent, permanent);
 
-        assertThat(new ClientWrites(target, "expires").among(changes))
-                .containsExactly(put, live, permanent);
+        assertThat(new ClientWrites(target, "expires").among(changes)).containsExactly(put, live, permanent);
         assertThat(new ClientWrites(target, null).among(changes))
                 .as("without a TTL attribute, only the marker counts")
                 .containsExactly(expired, put, live, absent, permanent);

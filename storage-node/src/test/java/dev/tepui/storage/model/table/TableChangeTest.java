@@ -51,8 +51,8 @@ class TableChangeTest {
 
         assertThat(change.applyTo(ON_DEMAND).options().onDemandThroughput()).isEqualTo(new Throughput(100, 50));
         assertThat(change.problem(PROVISIONED))
-                .endsWith(
-                        "RequestUnits for OnDemandThroughput cannot be specified when the table BillingMode is PROVISIONED");
+                .endsWith("RequestUnits for OnDemandThroughput cannot be specified when the table BillingMode is"
+                        + " PROVISIONED");
     }
 
     @Test

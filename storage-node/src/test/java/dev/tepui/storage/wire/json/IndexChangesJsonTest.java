@@ -113,7 +113,8 @@ class IndexChangesJsonTest {
                 "{} | ~One of GlobalSecondaryIndexUpdate.Update, GlobalSecondaryIndexUpdate.Create, "
                         + "GlobalSecondaryIndexUpdate.Delete must not be null",
                 "{\"Delete\":{\"IndexName\":\"old\"}},{\"Update\":{\"IndexName\":\"old\"}} | One or more parameter "
-                        + "values were invalid: Only one global secondary index update per index is allowed simultaneously. Index: old",
+                        + "values were invalid: Only one global secondary index update per index is allowed "
+                        + "simultaneously. Index: old",
                 "{\"Update\":{\"IndexName\":\"old\",\"ProvisionedThroughput\":{\"ReadCapacityUnits\":1000000000001,"
                         + "\"WriteCapacityUnits\":1}}} | Given value 1000000000001 for ReadCapacityUnits is out of "
                         + "bounds for index old",

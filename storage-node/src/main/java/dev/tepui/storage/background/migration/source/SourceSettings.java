@@ -9,4 +9,9 @@ package dev.tepui.storage.background.migration.source;
  * @param allowsPodIdentity whether the pool allows that identity for this source
  */
 public record SourceSettings(
-        String tableName, String region, String endpoint, String streamsEndpoint, String credentialsSecretName, boolean allowsPodIdentity) {}
+        String tableName,
+        String region,
+        String endpoint,
+        String streamsEndpoint,
+        String credentialsSecretName,
+        boolean allowsPodIdentity) {}
