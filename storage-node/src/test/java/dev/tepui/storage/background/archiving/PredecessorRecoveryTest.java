@@ -145,7 +145,6 @@ class PredecessorRecoveryTest {
         String newest = "pools/old/states/" + (Long.MAX_VALUE - version);
         damage(newest);
         assertThatThrownBy(() -> succeed(young)).hasMessageContainingAll(newest, "add old to");
-
         declareOldLost();
 
         assertThat(held(young)).containsExactly("orders");
