@@ -10,11 +10,11 @@ provider "aws" {
   skip_credentials_validation = true
   skip_metadata_api_check     = true
   skip_region_validation      = true
-  skip_requesting_account_id  = true
 
   endpoints {
     appautoscaling = var.endpoint
     dynamodb       = var.endpoint
+    sts            = var.endpoint
   }
 }
 

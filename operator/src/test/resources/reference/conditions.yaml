@@ -435,6 +435,10 @@ reasons:
     Backup: Ready=False, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
     action: Delete the Backup resource.
     see: backups.md#backup-resources
+  BackupDamaged:
+    Backup: Ready=False, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
+    action: Put the objects back, or create another backup and delete this one.
+    see: backups.md#missing-objects
   Scheduled:
     BackupSchedule: Ready=True
     action: None.

@@ -23,6 +23,8 @@ public final class Main {
     /** Runs until a signal; takes no arguments, only the environment. */
     public static void main(String[] arguments) {
         long begin = System.nanoTime();
+        // The JDK keeps only five idle connections for each host, and a migration polls up to 32 shards at a time.
+        System.getProperties().putIfAbsent("http.maxConnections", "64");
         try {
             Configuration configuration = Configuration.from(System.getenv());
             LOG.info(

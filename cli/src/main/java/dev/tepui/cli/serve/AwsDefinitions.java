@@ -79,6 +79,12 @@ final class AwsDefinitions {
             request.set("BillingMode", table.at("/BillingModeSummary/BillingMode"));
         }
         request.retain(Stream.concat(NEEDED.stream(), OPTIONAL.stream()).toList());
+        JsonNode sse = table.has("SSEDescription") ? table.get("SSEDescription") : table.path("SSESpecification");
+        if (sse.path("Enabled").asBoolean() || sse.path("SSEEnabled").asBoolean() || sse.has("KMSMasterKeyArn")) {
+            JsonNode key = sse.has("KMSMasterKeyArn") ? sse.get("KMSMasterKeyArn") : sse.path("KMSMasterKeyId");
+            // The text of a computed key is null.
+            request.putObject("SSESpecification").put("Enabled", true).put("KMSMasterKeyId", key.textValue());
+        }
         request.putIfAbsent("BillingMode", request.textNode("PROVISIONED"));
         removeUnused(request, request.get("BillingMode").asText().equals(ON_DEMAND));
         return request;

@@ -2,6 +2,7 @@ package dev.tepui.cli.serve;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.EffectiveDefinition;
+import dev.tepui.crd.v1alpha1.SseSpecification;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.standalone.DeclaredTable;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -160,11 +162,17 @@ final class TableManifests {
     }
 
     private void declare(String source, TableSpec spec) {
-        DeclaredTable other = tables.put(spec.getTableName(), new DeclaredTable(source, declaration(source, spec)));
+        DeclaredTable other = tables.put(spec.getTableName(), new DeclaredTable(source, declaration(source, spec), kmsKey(spec.getSseSpecification())));
         if (other != null) {
             throw new RejectedException(
                     source, "the table " + spec.getTableName() + " is already declared in " + other.source());
         }
+    }
+
+    private static String kmsKey(SseSpecification wantedOrNull) {
+        return wantedOrNull == null || !Boolean.TRUE.equals(wantedOrNull.enabled())
+                ? null
+                : Objects.requireNonNullElse(wantedOrNull.kmsMasterKeyID(), "alias/aws/dynamodb");
     }
 
     private String declaration(String source, TableSpec spec) {

@@ -3,6 +3,7 @@ package dev.tepui.cli.view;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.PAUSED;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.QUORUM_LOST;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.READY;
+import static dev.tepui.crd.v1alpha1.condition.ConditionType.RECONCILING;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.RESTORED_IN_PLACE;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.STALLED;
 
@@ -94,6 +95,10 @@ public record Progress(State state, Integer percent, String message) {
         RestoreInPlaceStatus restore = status.getRestoreInPlace();
         boolean begun = restore != null && request.tableID().equals(restore.tableID());
         if (conditions.isTrue(RESTORED_IN_PLACE)) {
+            // The backup of the replaced items appears a few seconds after the switch.
+            if (begun && restore.replacedBackupARN() == null && conditions.isTrue(RECONCILING)) {
+                return running(ALL, conditions.message(RECONCILING));
+            }
             return begun
                     ? new Progress(State.DONE, ALL, conditions.message(RESTORED_IN_PLACE))
                     : running(null, conditions.message(READY));

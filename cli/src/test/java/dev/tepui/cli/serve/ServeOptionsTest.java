@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.SSEDescription;
+import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
 /** Runs {@code tepui serve} with the options that adapt it to a user's tests. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -65,6 +67,48 @@ class ServeOptionsTest {
                                 .statusCode())
                         .as(host)
                         .isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
+    void shouldAcceptEncryptionAndIamRolesAndKeepIndexesCurrent() throws Exception {
+        String production = ONE_UNIT.replace("AttributeType: S}", "AttributeType: S}, {AttributeName: tag, AttributeType: S}") + """
+                SSESpecification: {Enabled: true, KMSMasterKeyId: alias/orders}
+                GlobalSecondaryIndexes:
+                  - IndexName: byTag
+                    KeySchema: [{AttributeName: tag, KeyType: HASH}]
+                    Projection: {ProjectionType: ALL}
+                    ProvisionedThroughput: {ReadCapacityUnits: 1, WriteCapacityUnits: 1}
+                """;
+        String policy = """
+                {"Statement":[{"Effect":"Deny","Action":"dynamodb:*","Resource":"*",
+                "Principal":{"AWS":"arn:aws:iam::111122223333:role/service-role/Orders"}}]}""";
+        try (RunningServer server =
+                        new RunningServer(directory, "--port=0", "--no-throttling", "--apply", definition(production));
+                DynamoDbClient db = server.client()) {
+            TableDescription table = db.describeTable(request -> request.tableName("Orders")).table();
+            assertThat(table.sseDescription().kmsMasterKeyArn()).endsWith(":alias/orders");
+            for (boolean enabled : List.of(false, true)) {
+                SSEDescription described = db.updateTable(request -> request.tableName("Orders").sseSpecification(sse -> sse.enabled(enabled)))
+                        .tableDescription()
+                        .sseDescription();
+                assertThat(described != null).isEqualTo(enabled);
+            }
+
+            db.putResourcePolicy(request -> request.resourceArn(table.tableArn()).policy(policy));
+            assertThat(db.getResourcePolicy(request -> request.resourceArn(table.tableArn())).policy())
+                    .contains("role/service-role/Orders");
+
+            for (int number = 0; number < 200; number++) {
+                AttributeValue value = AttributeValue.fromS("v" + number);
+                db.putItem(request -> request.tableName("Orders").item(Map.of("id", value, "tag", value)));
+                assertThat(db.query(request -> request.tableName("Orders")
+                                        .indexName("byTag")
+                                        .keyConditionExpression("tag = :tag")
+                                        .expressionAttributeValues(Map.of(":tag", value)))
+                                .count())
+                        .isOne();
             }
         }
     }

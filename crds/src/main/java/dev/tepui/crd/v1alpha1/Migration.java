@@ -3,6 +3,8 @@ package dev.tepui.crd.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
@@ -34,9 +36,26 @@ public record Migration(
                 "The table that applications write to: `Source` or `Target`. To cut over, stop the writes"
                         + " to the source and then set `Target`. Setting `Source` again rolls back, which requires"
                         + " `reverseReplication`. Defaults to `Source`.")
-        String primary) {
+        String primary,
+
+        @JsonPropertyDescription(
+                "How long a cutover or a rollback waits for changes that the source's stream delivers late. Writes"
+                        + " pause for about two seconds longer than this. Defaults to 10.")
+        @Min(1)
+        @Max(900)
+        Integer quietPeriodSeconds) {
     /** Applications write to the source, and the table rejects their writes. */
     public static final String SOURCE = "Source";
     /** Applications write to the table. */
     public static final String TARGET = "Target";
+
+    /** Creates a migration with the default quiet period. */
+    public Migration(
+            MigrationSource source,
+            MigrationCopy copy,
+            String verification,
+            Boolean reverseReplication,
+            String primary) {
+        this(source, copy, verification, reverseReplication, primary, null);
+    }
 }

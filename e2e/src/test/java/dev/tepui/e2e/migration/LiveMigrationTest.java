@@ -48,6 +48,13 @@ class LiveMigrationTest {
         migrate("one", SEED, List.of(Stream.TRIMMED));
     }
 
+    @Test
+    void shouldApplyOrReportChangesThatArriveAfterTheCutover() throws Exception {
+        Concurrently.forEach(
+                List.of(LateChanges.DELAYED_RECORDS, LateChanges.LATE_SHARDS), late -> late.run(pools, SEED));
+        LateChanges.FAILOVER.run(pools, SEED);
+    }
+
     @Slow
     @Test
     void shouldFollowThePoolsOwnStreamAcrossASplit() throws Exception {

@@ -28,6 +28,8 @@ final class MigrationRun implements AutoCloseable {
     private static final int SEGMENTS = 2;
     private static final int FIRST_LOST_ITEM = 10_000;
     private static final int LOST_ITEMS = 20;
+    /** Within the default quiet period, including the time in which the proxy reads the real stream. */
+    private static final int DELAY_MAX_MILLIS = 9_000;
 
     private final MigrationPools pools;
     private final Stream stream;
@@ -117,7 +119,7 @@ final class MigrationRun implements AutoCloseable {
         workload.awaitExpiry();
     }
 
-    /** Waits for a small lag, as the manual advises, then stops the writes and cuts over immediately. */
+    /** Waits for a small lag, as the manual advises, then delays the last changes, stops the writes and cuts over. */
     void cutOver() throws ExecutionException, InterruptedException {
         long applied = pools.status(table).path("changesApplied").asLong();
         pools.awaitStatus(
@@ -125,6 +127,10 @@ final class MigrationRun implements AutoCloseable {
                 "a small lag",
                 now -> now.path("changesApplied").asLong() > applied
                         && now.path("lagSeconds").asLong(Long.MAX_VALUE) <= 4);
+        long delayMillis = faults.random().nextInt(DELAY_MAX_MILLIS);
+        proxy.stream().splitWithLateChildren(delayMillis);
+        proxy.stream().delayRecords(delayMillis);
+        MigrationPools.load(pools.source(), table, FIRST_LOST_ITEM + LOST_ITEMS, FIRST_LOST_ITEM + 2 * LOST_ITEMS);
         long lastWriteNanos = workload.stop();
         declare("Target");
         JsonNode status = pools.awaitStatus(

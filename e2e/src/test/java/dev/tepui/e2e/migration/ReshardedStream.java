@@ -26,6 +26,9 @@ final class ReshardedStream {
     /** Holds the keys whose hash is from {@code fromHash} to before {@code toHash}. */
     private static final class Shard {
         final List<ObjectNode> records = new ArrayList<>();
+        /** When each record becomes readable. */
+        final List<Long> readableMillis = new ArrayList<>();
+
         String id;
         Shard parent;
         int fromHash;
@@ -45,6 +48,7 @@ final class ReshardedStream {
     private final ObjectNode description;
     private long refreshedMillis;
     private int shardCount;
+    private long recordDelayMillis;
 
     ReshardedStream(UpstreamRecords upstream, FaultSource faults) {
         this.upstream = upstream;
@@ -94,6 +98,25 @@ final class ReshardedStream {
         shards.values().forEach(shard -> shard.trimmed = shard.records.size());
     }
 
+    /** Delays the records of all later changes. */
+    synchronized void delayRecords(long millis) {
+        refresh();
+        recordDelayMillis = millis;
+    }
+
+    /** Splits every shard that can be split. One child is listed at once, and the other after the delay. */
+    synchronized void splitWithLateChildren(long listingDelayMillis) {
+        refresh();
+        for (Shard parent : List.copyOf(shards.values())) {
+            int middle = (parent.fromHash + parent.toHash) / 2;
+            if (!parent.isClosed && middle > parent.fromHash) {
+                parent.isClosed = true;
+                open(parent, parent.fromHash, middle, 0);
+                open(parent, middle, parent.toHash, listingDelayMillis);
+            }
+        }
+    }
+
     private void refresh() {
         refreshedMillis = System.currentTimeMillis();
         upstream.drain(this::append);
@@ -103,6 +126,7 @@ final class ReshardedStream {
         Shard shard =
                 open[Math.floorMod(record.at("/dynamodb/Keys/pk/S").asText().hashCode(), HASHES)];
         shard.records.add(record);
+        shard.readableMillis.add(refreshedMillis + recordDelayMillis);
         ((ObjectNode) record.get("dynamodb")).put("SequenceNumber", sequence(shard.records.size()));
         if (random.nextInt(RECORDS_PER_SHARD) == 0) {
             close(shard);
@@ -197,6 +221,9 @@ final class ReshardedStream {
         int from = Integer.parseInt(iterator.substring(iterator.indexOf('|') + 1));
         checkNotTrimmed(shard, from);
         int to = Math.min(shard.records.size(), from + limit);
+        while (to > from && shard.readableMillis.get(to - 1) > System.currentTimeMillis()) {
+            to--;
+        }
         if (to > from && shard.emptyPages < 2 && faults.draw(Fault.EMPTY_PAGE, 4)) {
             shard.emptyPages++;
             to = from;

@@ -33,6 +33,16 @@ public final class TableApplier {
         this.nodes = nodes;
     }
 
+    /** Deletes a resource that a delayed CreateTable has created, instead of creating its table. */
+    public boolean tryDiscard(Table table, TablePlan plan, KubernetesClient client) {
+        return plan instanceof TablePlan.Declare declare
+                && declare.before().isEmpty()
+                && SdkCreation.tryDiscard(
+                        table,
+                        fence -> nodes.checkFence(declare.access(), declare.table().name(), Optional.of(fence)),
+                        client);
+    }
+
     /** Executes the plan. Returns the pool's response if the plan included a call to the pool. */
     public Optional<NodeResponse<TableState>> perform(TablePlan plan, KubernetesClient client) {
         return switch (plan) {

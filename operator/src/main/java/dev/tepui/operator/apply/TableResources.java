@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.operator.desired.IndexList;
-import dev.tepui.operator.desired.SdkAttempt;
 import dev.tepui.operator.desired.SpecChange;
 import dev.tepui.operator.desired.SpecField;
 import dev.tepui.operator.desired.SpecPolicy;
@@ -78,7 +77,7 @@ public final class TableResources {
     private static final long REMOVAL_SECONDS = 3;
 
     /** Status codes of a patch that names the UID of a resource that no longer exists. */
-    private static final Set<Integer> GONE_OR_RECREATED = Set.of(404, 409, 422);
+    static final Set<Integer> GONE_OR_RECREATED = Set.of(404, 409, 422);
 
     private static final Logger LOG = Logger.getLogger(TableResources.class);
 
@@ -128,7 +127,7 @@ public final class TableResources {
             boolean areTerminating = present.stream().allMatch(Table::isMarkedForDeletion);
             Optional<Result> taken = areTerminating
                     ? awaitRemoval(origin, present)
-                    : Optional.of(resultForExisting(present.getFirst(), origin.attempt()));
+                    : Optional.of(resultForExisting(present.getFirst(), origin));
             if (taken.isPresent()) {
                 return taken.get();
             }
@@ -136,7 +135,7 @@ public final class TableResources {
         // The plain name may be taken by a table whose name differs in case only.
         for (String name : List.of(TableNames.resourceName(tableName), TableNames.resourceNameWithHash(tableName))) {
             Table table = TableFromCreateTable.resource(pool, name, spec);
-            origin.attempt().ifPresent(known -> known.recordOn(table));
+            origin.attempt().ifPresent(known -> known.recordOn(table, origin.fence()));
             Optional<Result> stale = checkStaleness(origin, table);
             if (stale.isPresent()) {
                 return stale.get();
@@ -146,7 +145,7 @@ public final class TableResources {
             }
             Optional<Table> other = find(pool, tableName);
             if (other.isPresent()) {
-                return resultForExisting(other.get(), origin.attempt());
+                return resultForExisting(other.get(), origin);
             }
         }
         return inUse(tableName);
@@ -162,7 +161,7 @@ public final class TableResources {
         String tableName = terminating.getFirst().getSpec().getTableName();
         NodeResponse<TableState> inPool = pools.table(origin.pool(), tableName);
         if (inPool instanceof NodeResponse.Ok<TableState>) {
-            return Optional.of(resultForExisting(terminating.getFirst(), origin.attempt()));
+            return Optional.of(resultForExisting(terminating.getFirst(), origin));
         }
         if (inPool instanceof NodeResponse.Unreachable<TableState>(String message)) {
             return Optional.of(unavailable("The pool did not report whether the table still exists: " + message));
@@ -234,10 +233,11 @@ public final class TableResources {
         return new Result.Rejected(HttpURLConnection.HTTP_UNAVAILABLE, message);
     }
 
-    private static Result resultForExisting(Table table, Optional<SdkAttempt> attempt) {
-        return attempt.filter(known -> known.isRetryFor(table)).isPresent()
-                ? new Result.Done()
-                : inUse(table.getSpec().getTableName());
+    private Result resultForExisting(Table table, ProvisioningRequest origin) {
+        if (origin.attempt().filter(known -> known.isRetryFor(table)).isEmpty()) {
+            return inUse(table.getSpec().getTableName());
+        }
+        return SdkCreation.tryAdopt(table, origin, client) ? new Result.Done() : CONTENDED;
     }
 
     private Result tryUpdate(ProvisioningRequest origin, String tableName, JsonNode request) {

@@ -38,9 +38,19 @@ public record SdkAttempt(String request, long number) {
                         .isPresent();
     }
 
+    /** Whether an earlier attempt of the same request created the table. */
+    public boolean follows(Table table) {
+        return isRetryFor(table)
+                && parse(table.getMetadata().getAnnotations().get(Annotations.CREATED_BY_ATTEMPT))
+                        .filter(made -> made.number() < number)
+                        .isPresent();
+    }
+
     /** Annotates a new table with this attempt as its creator. */
-    public void recordOn(Table table) {
-        table.getMetadata()
-                .setAnnotations(new HashMap<>(Map.of(Annotations.CREATED_BY_ATTEMPT, request + "/" + number)));
+    public void recordOn(Table table, Optional<String> fence) {
+        Map<String, String> annotations = new HashMap<>();
+        annotations.put(Annotations.CREATED_BY_ATTEMPT, request + "/" + number);
+        fence.ifPresent(text -> annotations.put(Annotations.CREATION_FENCE, text));
+        table.getMetadata().setAnnotations(annotations);
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class BackupMetrics {
     /** DynamoDB's statuses, plus one for backups that the pool has not started. */
-    private static final List<String> STATUSES = List.of("CREATING", "AVAILABLE", "DELETED", "PENDING");
+    private static final List<String> STATUSES = List.of("CREATING", "AVAILABLE", "DAMAGED", "DELETED", "PENDING");
 
     private BackupMetrics() {}
 

@@ -21,6 +21,8 @@ public final class Annotations {
     public static final String CONFIGURATION_FINGERPRINT = "tepui.dev/configuration-fingerprint";
     /** On a Table that an SDK created: the request ID and attempt number. */
     public static final String CREATED_BY_ATTEMPT = "tepui.dev/created-by-attempt";
+    /** On such a Table: the fence of the latest attempt that relies on the resource. */
+    public static final String CREATION_FENCE = "tepui.dev/creation-fence";
 
     /** On a terminating Table: an SDK requested the deletion, so the operator does not wait for a renamed resource. */
     public static final String DELETED_BY_SDK = "tepui.dev/deleted-by-sdk";

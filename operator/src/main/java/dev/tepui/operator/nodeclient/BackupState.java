@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  * @param id the last part of its ARN
  * @param name the backup name, which is not unique
  * @param type USER, or SYSTEM for a backup that the pool created of a deleted or lost table
- * @param status CREATING or AVAILABLE
+ * @param status CREATING, AVAILABLE or DAMAGED
  * @param tableName the source table, which may have been deleted
  * @param createdAt the time of the request, in fractional seconds since 1970
  * @param time the recovery point, in seconds since 1970; null while it is CREATING
@@ -34,11 +34,18 @@ public record BackupState(
         String failure) {
     public static final String AVAILABLE = "AVAILABLE";
     public static final String CREATING = "CREATING";
+    /** The backup was complete, but objects of it are missing. */
+    public static final String DAMAGED = "DAMAGED";
     /** Appears only in the status of a resource whose backup no longer exists in the pool. */
     public static final String DELETED = "DELETED";
 
     public boolean isAvailable() {
         return AVAILABLE.equals(status);
+    }
+
+    /** Whether a status is that of a backup which has been completed, even if it is damaged now. */
+    public static boolean isCompleted(String status) {
+        return AVAILABLE.equals(status) || DAMAGED.equals(status);
     }
 
     /** Whether a user requested the backup. */

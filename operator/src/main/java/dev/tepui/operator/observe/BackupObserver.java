@@ -69,7 +69,7 @@ public final class BackupObserver {
     /** A completed backup no longer changes, so a recently cached list is sufficient. */
     private NodeResponse<BackupState> inPool(Backup backup, PoolNames names, PoolAccess access) {
         boolean complete = backup.getStatus() != null
-                && BackupState.AVAILABLE.equals(backup.getStatus().getBackupStatus());
+                && BackupState.isCompleted(backup.getStatus().getBackupStatus());
         NodeResponse<BackupState> found =
                 ObservedBackup.find(backup, lists.of(names, access, complete ? refresh : Duration.ZERO));
         // Only a fresh response may establish that a backup is deleted.

@@ -37,7 +37,7 @@ public record ObservedBackup(
     public boolean isAvailableInUnreachablePool() {
         return inPool.filter(NodeResponse.Unreachable.class::isInstance).isPresent()
                 && backup.getStatus() != null
-                && BackupState.AVAILABLE.equals(backup.getStatus().getBackupStatus());
+                && BackupState.isCompleted(backup.getStatus().getBackupStatus());
     }
 
     /** The ARN of the resource's backup; empty until it has one. */

@@ -84,7 +84,7 @@ public sealed interface RestoreOrigin {
                     "The Backup " + name + " belongs to the pool " + other.name() + ", not to this table's pool.");
         }
         return found.map(Backup::getStatus)
-                .filter(status -> BackupState.AVAILABLE.equals(status.getBackupStatus()))
+                .filter(status -> BackupState.isCompleted(status.getBackupStatus()))
                 .map(status -> backup(status.getAckResourceMetadata().arn()))
                 .orElseGet(() -> new Unknown(
                         ConditionReason.RESTORE_SOURCE_NOT_READY, "The Backup " + name + " is not available yet."));
@@ -100,7 +100,7 @@ public sealed interface RestoreOrigin {
                     ConditionReason.RESTORE_SOURCE_NOT_READY, "The operator cannot list the pool's backups.");
         }
         List<BackupState> named = ok.value().stream()
-                .filter(backup -> name.equals(backup.name()) && backup.isAvailable())
+                .filter(backup -> name.equals(backup.name()) && BackupState.isCompleted(backup.status()))
                 .toList();
         List<BackupState> ofTable = named.stream()
                 .filter(backup -> tableName.equals(backup.tableName()))

@@ -82,6 +82,14 @@ public final class TableObserver {
         return tokens.access(pool);
     }
 
+    /** The tables of a pool; none while it does not respond. */
+    public List<TableState> tables(StoragePool pool) {
+        return Member.areBootstrapped(pool)
+                        && access(pool).map(nodes::tables).orElse(null) instanceof NodeResponse.Ok<List<TableState>> ok
+                ? ok.value()
+                : List.of();
+    }
+
     /** All tables that a pool holds back. */
     public NodeResponse<RecoveryState> recovery(PoolAccess access) {
         return nodes.recovery(access, Optional.empty());

@@ -38,6 +38,7 @@ final class MigrationChange {
                 DEFAULT_COPY.equals(migration.copy()) ? null : migration.copy(),
                 migration.verification(),
                 Boolean.TRUE.equals(migration.reverseReplication()),
-                Objects.requireNonNullElse(migration.primary(), Migration.SOURCE));
+                Objects.requireNonNullElse(migration.primary(), Migration.SOURCE),
+                migration.quietPeriodSeconds());
     }
 }

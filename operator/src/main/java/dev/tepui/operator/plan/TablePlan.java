@@ -77,7 +77,7 @@ public sealed interface TablePlan {
     static Wait unreachable(PoolNames pool) {
         return new Wait(
                 ConditionReason.POOL_UNREACHABLE,
-                "No member of the pool " + pool.name() + " responds to the operator.");
+                "The pool " + pool.name() + " has no quorum, or is unreachable from the operator. See its Ready condition.");
     }
 
     private static TablePlan withoutPool(ObservedTable observed, DefaultPools defaultPools) {

@@ -105,6 +105,12 @@ public final class BackupStatusOf {
                     Fact.isTrue(ConditionType.READY, ConditionReason.AVAILABLE, message),
                     Fact.isTrue(ConditionType.RESOURCE_SYNCED, ConditionReason.AVAILABLE, message));
         }
+        if (BackupState.DAMAGED.equals(state.status())) {
+            return stalled(
+                    ConditionReason.BACKUP_DAMAGED,
+                    "Objects of the backup are missing from the object store, so a restore would fail. Put them back,"
+                            + " or create another backup and delete this one.");
+        }
         return state.failure() == null
                 ? reconciling(Fact.Truth.FALSE, ConditionReason.CREATING, "The items of the table are being copied.")
                 : failing(state.failure());

@@ -7,6 +7,7 @@ import dev.tepui.operator.nodeclient.RecoveryState;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.TableHold;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class RecoveryFacts {
         Optional<Fact> recovered = leader.isPresent()
                 ? leader.map(NodeStatus::objectStore)
                         .map(NodeStatus.ObjectStore::recovery)
-                        .map(RecoveryFacts::notRecovered)
+                        .map(state -> notRecovered(state, observed.pool().getMetadata()))
                 : Conditions.factOf(before, ConditionType.TABLES_RECOVERED);
         Optional<Fact> readable = observed.statuses().isEmpty()
                 ? Conditions.factOf(before, ConditionType.BACKUPS_READABLE)
@@ -33,7 +34,7 @@ final class RecoveryFacts {
         return Stream.concat(recovered.stream(), readable.stream()).toList();
     }
 
-    private static Fact notRecovered(RecoveryState state) {
+    private static Fact notRecovered(RecoveryState state, ObjectMeta pool) {
         if (!state.isTakenOver()) {
             return Fact.isFalse(ConditionType.TABLES_RECOVERED, TableHold.reason(state), TableHold.describeWait(state));
         }
@@ -44,7 +45,10 @@ final class RecoveryFacts {
                 "Tables of a predecessor do not have their data yet: " + String.join(", ", state.heldNames())
                         + (unnamed > 0 ? " and " + unnamed + " more" : "")
                         + ". spec.objectStore.recovery.policy restores them (Restore) or starts them empty (Skip). The"
-                        + " Ready condition of each Table lists its own choices.");
+                        + " Ready condition of each Table lists its own choices. If only tables without a Table resource"
+                        + " remain and you do not need them, run: kubectl patch storagepool " + pool.getName() + " -n "
+                        + pool.getNamespace() + " --type merge -p"
+                        + " '{\"spec\":{\"objectStore\":{\"recovery\":{\"policy\":\"Skip\"}}}}'");
     }
 
     private static Optional<Fact> missingKey(ObservedPool observed) {

@@ -167,6 +167,9 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
                 settings.defaultPoolObjectStore(),
                 clock.instant().minus(settings.defaultPoolAfter()));
         TablePlan plan = TablePlan.of(withHold(observed, spec), effective, defaultPools);
+        if (applier.tryDiscard(table, plan, context.getClient())) {
+            return UpdateControl.<Table>noUpdate().rescheduleAfter(WHILE_CHANGING);
+        }
         Optional<NodeResponse<TableState>> declared = applier.perform(plan, context.getClient());
         TableStatus status = TableStatusOf.compute(observed, plan, declared, effective.advice(), clock.instant());
         RestoreStatusOf.add(status, observed, applier.perform(RestorePlan.of(observed)), clock.instant());

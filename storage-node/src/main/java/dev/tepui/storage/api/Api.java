@@ -30,6 +30,7 @@ import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
+import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.region.RegionLink;
@@ -60,7 +61,6 @@ public final class Api {
      * @param link the link to other regions
      * @param access authenticates and authorizes requests
      * @param observer is notified of every request
-     * @param storedTokens maps the client request token of a transaction to the value under which it is stored
      */
     public record Parts(
             PoolMember pool,
@@ -71,7 +71,16 @@ public final class Api {
             RegionLink link,
             AccessGate access,
             RequestObserver observer,
-            UnaryOperator<String> storedTokens) {}
+            Adaptation adaptation) {}
+
+    /**
+     * How the standalone server's API differs from that of a pool.
+     *
+     * @param storedTokens maps the client request token of a transaction to the value under which it is stored
+     * @param groups the groups that item operations use
+     * @param keys null in a pool
+     */
+    public record Adaptation(UnaryOperator<String> storedTokens, Groups groups, TableEncryption.Simulation keys) {}
 
     /**
      * The configuration of the API.
@@ -88,11 +97,7 @@ public final class Api {
             String region,
             boolean encrypted,
             long collectionMaxBytes,
-            long streamRetentionMillis) {
-        TableEncryption encryption() {
-            return new TableEncryption(region, encrypted);
-        }
-    }
+            long streamRetentionMillis) {}
 
     /** The servers that listen for clients. {@code accelerator} is null if DAX is disabled. */
     public record Servers(ApiServer api, DaxServer accelerator, ForwardedRequests forwarded) {
@@ -163,6 +168,7 @@ public final class Api {
 
     private static Operations operations(ApiModel model, Parts parts, Settings settings) {
         PoolMember pool = parts.pool();
+        TableEncryption encryption = new TableEncryption(settings.region(), settings.encrypted(), parts.adaptation().keys());
         ConflictRetries conflicts = new ConflictRetries(parts.scheduler(), new Random());
         Transactions transactions = new Transactions(
                 new Transactions.Parts(
@@ -172,7 +178,7 @@ public final class Api {
                         UUID::randomUUID,
                         pool.clock()::estimateMillis,
                         pool.placements()::poolVersion),
-                parts.storedTokens());
+                parts.adaptation().storedTokens());
         Map<String, Operation> others = new TreeMap<>(StreamOperations.of(
                 pool.tables(),
                 pool.router(),
@@ -180,8 +186,8 @@ public final class Api {
                 pool.clock()::timestampMillis,
                 settings.streamRetentionMillis()));
         Backups backups = pool.backups(parts.objectStores().ofPool() != null);
-        others.putAll(BackupOperations.of(pool.tables(), backups, parts.provisioning(), settings.encryption()));
-        others.putAll(ImportExportOperations.of(model, pool.tables(), backups, settings.encryption()));
+        others.putAll(BackupOperations.of(pool.tables(), backups, parts.provisioning(), encryption));
+        others.putAll(ImportExportOperations.of(model, pool.tables(), backups, encryption));
         others.putAll(BulkOperations.of(model, pool.tables(), backups, settings.region()));
         others.putAll(GlobalTableOperations.of(pool.tables(), settings.region()));
         others.putAll(PolicyOperations.of(pool.tables(), parts.provisioning(), pool.clock()::timestampMillis));
@@ -193,11 +199,11 @@ public final class Api {
                 model,
                 new Operations.Environment(
                         pool.tables(),
-                        pool.groups(),
+                        parts.adaptation().groups(),
                         transactions,
                         conflicts,
                         parts.provisioning(),
-                        settings.encryption(),
+                        encryption,
                         settings.collectionMaxBytes(),
                         pool.clock()::timestampMillis,
                         pool.placements()::poolVersion,

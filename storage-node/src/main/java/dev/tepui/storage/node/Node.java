@@ -204,7 +204,7 @@ public final class Node implements AutoCloseable {
         Api.Settings settings = ClientPorts.settings(configuration, tls.apiKey(), encryption.isEnabled());
         clients = new ClientPorts(
                 configuration, Api.servers(vertx, model, apiParts(extension.decorate(provisioning)), settings));
-        extension.attach(new NodeExtension.Host(pool, clients.servers(), definitions, scheduler::runNow));
+        extension.attach(new NodeExtension.Host(pool, clients.servers(), definitions, scheduler::runNow, work.deliveries()));
     }
 
     private ImportExportContext importExportContext(CompletableFuture<ApiModel> model, Provisioning provisioning) {
@@ -222,7 +222,7 @@ public final class Node implements AutoCloseable {
                 regions.link(),
                 access.access(),
                 new Requests(),
-                extension::storedToken);
+                extension.adaptation(pool.groups()));
     }
 
     private BackgroundWork.Limits workLimits() {
@@ -438,8 +438,8 @@ public final class Node implements AutoCloseable {
             await(lambda.drain());
             await(clients.stop(API_DRAIN));
         }
-        if (!configuration.isStandalone()) {
-            // The standalone server keeps its archives on the same disk as its data, so waiting protects nothing.
+        if (!configuration.isStandalone() && !pool.isFenced()) {
+            // The standalone server keeps its archives on its own disk, and a fenced member's data is obsolete.
             await(work.finalArchiving().awaitArchived());
         }
         regions.stop();

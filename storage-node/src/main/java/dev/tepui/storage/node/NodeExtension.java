@@ -1,13 +1,16 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.api.Api;
+import dev.tepui.storage.background.delivery.DeliveryScheduler;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.capacity.TableCapacities;
+import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The behaviour that the standalone server adds to a {@link Node}. Pool members use {@link #NONE}. */
 public interface NodeExtension {
@@ -20,7 +23,7 @@ public interface NodeExtension {
      * @param servers the client-facing servers
      * @param runNow begins the next run of the named periodic task at once
      */
-    record Host(PoolMember pool, Api.Servers servers, TableDefinitionJson definitions, Consumer<String> runNow) {}
+    record Host(PoolMember pool, Api.Servers servers, TableDefinitionJson definitions, Consumer<String> runNow, DeliveryScheduler deliveries) {}
 
     /** Called once, before the node starts. */
     default void attach(Host host) {}
@@ -40,8 +43,8 @@ public interface NodeExtension {
         return capacities;
     }
 
-    /** Returns the value under which the client request token of a transaction is stored. */
-    default String storedToken(String token) {
-        return token;
+    /** Returns what the API does differently. */
+    default Api.Adaptation adaptation(Groups groups) {
+        return new Api.Adaptation(UnaryOperator.identity(), groups, null);
     }
 }

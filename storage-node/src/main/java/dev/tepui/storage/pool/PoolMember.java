@@ -294,6 +294,11 @@ public final class PoolMember implements AutoCloseable {
         return expected.stream().allMatch(locals::serves) ? readiness.servingReads() : readiness;
     }
 
+    /** Whether a forced recovery has excluded this member. */
+    public boolean isFenced() {
+        return recovery.isFenced();
+    }
+
     /** Why only a restart of the process can help; empty when all is well. */
     public List<String> failures() {
         if (recovery.isFenced()) {

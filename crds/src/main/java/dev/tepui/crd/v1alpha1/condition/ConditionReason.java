@@ -19,7 +19,7 @@ public enum ConditionReason {
     POOL_NOT_FOUND("PoolNotFound"),
     /** The pool is starting, is not ready, or must be upgraded for a feature in the spec. */
     POOL_NOT_READY("PoolNotReady"),
-    /** No member of the pool responds to the operator. Clients may still be served. */
+    /** The pool has no quorum, or the operator cannot reach it. In the second case, clients may still be served. */
     POOL_UNREACHABLE("PoolUnreachable"),
     /** Another resource already manages a table of this name, or already specifies its regions. */
     NAME_IN_USE("NameInUse"),
@@ -248,6 +248,8 @@ public enum ConditionReason {
     BACKUP_FAILING("BackupFailing"),
     /** The backup was deleted through an SDK or with its pool, while the resource remained. */
     BACKUP_DELETED("BackupDeleted"),
+    /** Objects of the backup are missing from the object store. */
+    BACKUP_DAMAGED("BackupDamaged"),
     /** Backups are created on schedule. */
     SCHEDULED("Scheduled"),
     /** The schedule or its time zone is invalid, or the schedule matches no date. */

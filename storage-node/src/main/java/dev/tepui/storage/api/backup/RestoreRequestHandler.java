@@ -35,6 +35,7 @@ record RestoreRequestHandler(Tables tables, Provisioning provisioning, TableDesc
                 })
                 .thenApply(table -> {
                     call.table(table.name());
+                    description.encryption().record(table, call.request(), "SSESpecificationOverride");
                     return out -> {
                         out.beginObject().name("TableDescription");
                         description.write(out, table, "CREATING", TableDescription.Statistics.NONE, summary);

@@ -119,7 +119,7 @@ record RestoreTableToPointInTime(BackupLookup lookup, Backups backups, RestoreRe
         }
         ArchiveGap gap = times.gapBetween(moment, moment);
         if (gap != null) {
-            throw ApiError.of(ApiError.Type.INVALID_RESTORE_TIME, "Table '" + table + "': " + gap.describe());
+            throw ApiError.of(ApiError.Type.INVALID_RESTORE_TIME, "Table '" + table + "': " + times.describe(gap));
         }
         if (!times.include(moment)) {
             throw ApiError.of(

@@ -56,7 +56,7 @@ record ExportWindow(long fromMillis, long toMillis) {
         }
         ArchiveGap gap = times.gapBetween(first, toMillis);
         if (gap != null) {
-            throw invalid(gap.describe());
+            throw invalid(times.describe(gap));
         }
     }
 

@@ -23,13 +23,14 @@ record PutResourcePolicy(PolicyLookup lookup, Provisioning provisioning, LongSup
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         String requested = call.request().string("Policy");
-        Policy policy = PolicyJson.read(requested);
+        Policy policy = PolicyJson.read(requested, provisioning.enforcesPolicies());
         return lookup.find(call).thenCompose(found -> {
             // The revision is derived from the stored text, so an equivalent policy must not replace it.
             String text = found.isEquivalentTo(requested) ? found.policy() : requested;
             PolicyChange change = found.changeTo(text, call.request().string("ExpectedRevisionId"));
             lookup.checkSupported(policy);
             boolean staysInside = call.request().isTrue("ConfirmRemoveSelfResourceAccess")
+                    || !provisioning.enforcesPolicies()
                     || !RequestPolicies.locksOut(policy, call, found.table(), found.arn(), epochMillis.getAsLong());
             if (!staysInside) {
                 throw ApiError.validation("The policy would prevent you from changing it again. To apply"

@@ -156,7 +156,7 @@ public record PoolFiles(ObjectStore store, String pool) {
      * first.
      */
     public void deleteOldStates() {
-        for (String folder : List.of(states(), inventories())) {
+        for (String folder : List.of(states(), inventories(), ends())) {
             newest(folder, Integer.MAX_VALUE).stream()
                     .skip(STATES_KEPT)
                     .toList()
@@ -174,6 +174,26 @@ public record PoolFiles(ObjectStore store, String pool) {
             return names.size() < count;
         });
         return names;
+    }
+
+    /** Records that all members are shutting down, and that everything up to this time is archived. */
+    public void recordEnd(long millis) {
+        String name = ends() + rank(millis);
+        // Every member writes the same object, and a store may reject overwrites.
+        if (names(name).isEmpty()) {
+            put(name, new BinaryWriter(1).putByte(1));
+        }
+    }
+
+    /** Returns the time of the last {@link #recordEnd}; 0 if there is none. */
+    public long endMillis() {
+        return newest(ends(), 1).stream()
+                .mapToLong(name -> Long.MAX_VALUE - Long.parseLong(name.substring(ends().length())))
+                .sum();
+    }
+
+    private String ends() {
+        return "pools/" + pool + "/ends/";
     }
 
     private String states() {

@@ -48,6 +48,7 @@ public final class ArchiveMaintenance {
                 List.of(
                         new BackupFinalizer(parts),
                         new BackupDescriptionSync(parts),
+                        new BackupInspector(parts),
                         states,
                         new PoolStateCleanup(parts),
                         new LostPoolTakeover(parts),

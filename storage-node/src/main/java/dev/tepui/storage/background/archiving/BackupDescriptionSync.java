@@ -69,8 +69,8 @@ final class BackupDescriptionSync implements ArchiveTask {
         }
         for (Backup backup : catalogue.backups().values()) {
             boolean known = described.remove(backup.id());
-            if (!known && backup.status() == Backup.Status.AVAILABLE && !over.contains(backup)) {
-                files.put(backup);
+            if (!known && backup.status() != Backup.Status.CREATING && !over.contains(backup)) {
+                files.put(backup.marked(false));
             }
         }
         described.forEach(files::deleteBackup);

@@ -28,6 +28,9 @@ record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, bool
     /** Added to two heartbeats, for a change of leader, retries and clock skew. */
     private static final long SILENCE_MARGIN_MILLIS = 15_000;
 
+    /** How long after its last recovery point a pool that shuts down writes its last state. */
+    private static final long SHUTDOWN_MILLIS = 10_000;
+
     private static final PoolState NO_STATE = new PoolState(0, List.of(), List.of());
 
     /**
@@ -104,7 +107,10 @@ record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, bool
 
     /** After this long without a new state, the pool has missed two heartbeats. */
     long heartbeatTimeoutMillis() {
-        return 2 * inventory.heartbeatMillis() + SILENCE_MARGIN_MILLIS;
+        // A state from long after the end shows that the pool was started again.
+        long endMillis = files.endMillis();
+        boolean hasEnded = endMillis != 0 && state.writtenAtMillis() <= endMillis + SHUTDOWN_MILLIS;
+        return hasEnded ? 0 : 2 * inventory.heartbeatMillis() + SILENCE_MARGIN_MILLIS;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.archiving;
 
 import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolState;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.background.archiving.ShutdownPlan.Step;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.catalogue.Backup;
@@ -199,8 +200,23 @@ public final class ShutdownArchiver {
     }
 
     private void completeIfInStore(long targetMillis) {
-        if (isInStore(targetMillis) && outcome.complete(Outcome.ARCHIVED)) {
+        if (!isInStore(targetMillis)) {
+            return;
+        }
+        if (received.values().stream().allMatch(last -> last.report().phase() == ShutdownReport.Phase.DRAINED)) {
+            recordEnd(targetMillis);
+        }
+        if (outcome.complete(Outcome.ARCHIVED)) {
             LOG.info("final archiving complete recoveryPoint={}", Instant.ofEpochMilli(targetMillis));
+        }
+    }
+
+    /** The record only shortens a successor's wait, so a failure does not delay the shutdown. */
+    private void recordEnd(long targetMillis) {
+        try {
+            parts.location().files().recordEnd(targetMillis);
+        } catch (ObjectStoreException failure) {
+            LOG.warn("cannot record the end of the pool reason={}", failure.getMessage());
         }
     }
 
@@ -213,7 +229,7 @@ public final class ShutdownArchiver {
                 && RecoveryCoverage.of(catalogue, state).includes(targetMillis)
                 && files.backupIds()
                         .containsAll(catalogue.backups().values().stream()
-                                .filter(backup -> backup.status() == Backup.Status.AVAILABLE)
+                                .filter(backup -> backup.status() != Backup.Status.CREATING)
                                 .map(Backup::id)
                                 .toList());
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -32,10 +33,11 @@ final class BulkWriter {
      *
      * @param source the ARN of its object
      * @param index its number in that object
+     * @param position see {@link Command.BulkOrigin}
      * @param bytes its approximate size in memory
      * @param readAtMillis when it was read, on the scheduler's clock
      */
-    record Write(Command.PutItem put, String source, long index, int bytes, long readAtMillis) {}
+    record Write(Command.PutItem put, String source, long index, long position, int bytes, long readAtMillis) {}
 
     /** Receives the final outcomes of records. */
     interface Observer {
@@ -71,6 +73,7 @@ final class BulkWriter {
     private final Groups groups;
     private final Scheduler scheduler;
     private final Supplier<Table> table;
+    private final Function<List<Long>, Command.BulkOrigin> origins;
     private final Observer observer;
     private final LoadWindow window = new LoadWindow();
     private final Queue<Write> pending = new ArrayDeque<>();
@@ -79,8 +82,19 @@ final class BulkWriter {
     private int batchBytes = window.batchBytes();
     private boolean isTableGone;
 
-    /** {@code table} supplies the latest version of the table, for the usage of its indexes. */
-    BulkWriter(Groups groups, Scheduler scheduler, Supplier<Table> table, Observer observer) {
+    /**
+     * Creates a writer.
+     *
+     * @param table supplies the latest version of the table, for the usage of its indexes
+     * @param origins identifies the records at some positions; returns null while the pool does not support that
+     */
+    BulkWriter(
+            Groups groups,
+            Scheduler scheduler,
+            Supplier<Table> table,
+            Function<List<Long>, Command.BulkOrigin> origins,
+            Observer observer) {
+        this.origins = origins;
         this.groups = groups;
         this.scheduler = scheduler;
         this.table = table;
@@ -130,7 +144,8 @@ final class BulkWriter {
                 batch.writes.stream().map(Write::put).toList(),
                 placedIndexes(sentFor).stream()
                         .map(index -> index.schema(sentFor.definition()))
-                        .toList());
+                        .toList(),
+                origins.apply(batch.writes.stream().map(Write::position).toList()));
         long sentMillis = scheduler.nowMillis();
         groups.write(group, command).whenComplete((reply, failure) -> {
             responses.add(new Response(batch.writes, sentFor, reply, failure));

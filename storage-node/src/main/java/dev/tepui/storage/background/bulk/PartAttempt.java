@@ -14,6 +14,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.ItemSize;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.wire.error.ApiError;
 import java.io.IOException;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ import java.util.stream.IntStream;
 final class PartAttempt {
     private static final long CHECKPOINT_MILLIS = 1_000;
 
-    /** The most records between two checkpoints, and so the most that a retry writes again. */
+    /** The most records between two checkpoints, and so the most that a retry sends again. */
     private static final long CHECKPOINT_MAX_RECORDS = 100_000;
 
     /** How often the attempt polls this member's catalogue for a cancellation or a change of the table. */
@@ -86,7 +87,7 @@ final class PartAttempt {
                 new TargetTable(parts, (BulkPut) claimed.work(), output.wants(BulkReport.Kind.CONDITION_CHECK_FAILURE));
         limiter = new RateLimiter(now());
         results = new PartResults(claimed, part, output, parts.buckets().apply(output.bucket()), limiter);
-        writer = new BulkWriter(parts.groups(), parts.scheduler(), target::table, results);
+        writer = new BulkWriter(parts.groups(), parts.scheduler(), target::table, this::origin, results);
         objects = start.objects();
         recordsOfObject = start.records();
         records = start.counts().read();
@@ -175,7 +176,18 @@ final class PartAttempt {
         }
         target.authorize(put);
         limiter.take(Math.ceilDiv(ItemCodec.sizeBytes(put.item().array()), ItemSize.WRITE_UNIT_BYTES));
-        writer.add(new BulkWriter.Write(put, source, recordsOfObject, PutCompiler.heapBytes(record, put), nowMillis));
+        long position = Command.BulkOrigin.position(objects, recordsOfObject);
+        writer.add(new BulkWriter.Write(
+                put, source, recordsOfObject, position, PutCompiler.heapBytes(record, put), nowMillis));
+    }
+
+    private Command.BulkOrigin origin(List<Long> positions) {
+        if (parts.catalogue().get().poolVersion() < PoolVersion.WRITE_TRACKING) {
+            return null;
+        }
+        BulkProgress.Checkpoint last = BulkPutJob.progress(job).checkpoint(part);
+        return new Command.BulkOrigin(
+                job.id(), part, Command.BulkOrigin.position(last.objects(), last.records()), positions);
     }
 
     /**

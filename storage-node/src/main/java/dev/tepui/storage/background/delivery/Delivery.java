@@ -137,6 +137,11 @@ final class Delivery {
         return oldestAtMillis;
     }
 
+    /** Returns null until the start position is known. */
+    Position delivered() {
+        return delivered;
+    }
+
     String table() {
         return table.name();
     }

@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.delivery;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
@@ -99,6 +100,15 @@ public final class DeliveryScheduler {
                 .flatMap(List::stream)
                 .map(delivery -> new DeliveryStatus(delivery.table(), delivery.consumer(), delivery.oldestAtMillis()))
                 .toList();
+    }
+
+    /** Returns the position up to which a consumer has a group's changes; null if it is unknown here. Thread-safe. */
+    public Position delivered(int group, int table, String capture) {
+        return deliveries.getOrDefault(new TableGroup(table, group), List.of()).stream()
+                .filter(delivery -> delivery.consumer().capture().equals(capture))
+                .findFirst()
+                .map(Delivery::delivered)
+                .orElse(null);
     }
 
     /** Usually nothing has changed, so this check must be cheap regardless of the number of tables. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.migration;
 
+import dev.tepui.storage.background.migration.source.SourceChange;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.item.ItemSize;
@@ -19,6 +20,11 @@ final class Chunks {
     /** Cuts items or keys for reads. {@code bytes} estimates the size of the item that each read returns. */
     static <T> List<List<T>> forReads(List<T> all, ToLongFunction<T> bytes) {
         return of(all, bytes, READ_KEYS_MAX, READ_BYTES_MAX);
+    }
+
+    /** Cuts changes for reads of their items. */
+    static List<List<SourceChange>> ofChanges(List<SourceChange> changes) {
+        return forReads(changes, change -> sizeOf(change.newImage() == null ? change.key() : change.newImage()));
     }
 
     /** Each chunk ends with the element that reaches a limit. */

@@ -13,10 +13,9 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,45 +41,27 @@ record ForeignWriteDetector(Groups groups, Scheduler scheduler, Transfer transfe
      */
     private record Difference(Bytes position, SourceChange change, boolean isLatest) {}
 
-    /** Returns the number of items with a foreign write; empty if reverse replication is too far behind to decide. */
-    OptionalLong count(List<SourceChange> changes) throws InterruptedException {
-        List<SourceChange> suspects = differingFromTarget(changes);
-        long foreign = 0;
+    /** Returns a change of each item with a foreign write; empty if reverse replication is too far behind. */
+    Optional<List<SourceChange>> find(List<SourceChange> changes) throws InterruptedException {
+        List<SourceChange> suspects = transfer.differingFromTarget(changes);
+        List<SourceChange> foreign = new ArrayList<>();
         for (int round = 0; round < ROUNDS_MAX && !suspects.isEmpty(); round++) {
             ReverseBacklog start = ReverseBacklog.read(groups, table, capture);
             if (!awaitPassed(start)) {
-                return OptionalLong.empty();
+                return Optional.empty();
             }
             List<Difference> differences = differingNow(suspects);
             Set<Bytes> unchanged = unchangedSince(start, differences);
-            foreign += unchanged.size();
-            suspects = differences.stream()
-                    .filter(difference -> difference.isLatest() && !unchanged.contains(difference.position()))
-                    .map(Difference::change)
-                    .toList();
+            suspects = new ArrayList<>();
+            for (Difference difference : differences) {
+                if (unchanged.contains(difference.position())) {
+                    foreign.add(difference.change());
+                } else if (difference.isLatest()) {
+                    suspects.add(difference.change());
+                }
+            }
         }
-        return OptionalLong.of(foreign);
-    }
-
-    private List<SourceChange> differingFromTarget(List<SourceChange> changes) throws InterruptedException {
-        Map<Bytes, SourceChange> last = new LinkedHashMap<>();
-        changes.forEach(change -> last.put(transfer.keys().position(change.key()), change));
-        List<SourceChange> suspects = new ArrayList<>();
-        for (List<SourceChange> chunk : Chunks.forReads(List.copyOf(last.values()), ForeignWriteDetector::bytes)) {
-            List<Item> target = transfer.target().get(keys(chunk));
-            IntStream.range(0, chunk.size())
-                    .filter(i -> !ItemEquality.equal(chunk.get(i).newImage(), target.get(i)))
-                    .forEach(i -> suspects.add(chunk.get(i)));
-        }
-        return suspects;
-    }
-
-    private static List<Item> keys(List<SourceChange> changes) {
-        return changes.stream().map(SourceChange::key).toList();
-    }
-
-    private static long bytes(SourceChange change) {
-        return Chunks.sizeOf(change.newImage() == null ? change.key() : change.newImage());
+        return Optional.of(foreign);
     }
 
     private boolean awaitPassed(ReverseBacklog start) throws InterruptedException {
@@ -96,10 +77,11 @@ record ForeignWriteDetector(Groups groups, Scheduler scheduler, Transfer transfe
 
     private List<Difference> differingNow(List<SourceChange> suspects) throws InterruptedException {
         List<Difference> differences = new ArrayList<>();
-        for (List<SourceChange> chunk : Chunks.forReads(suspects, ForeignWriteDetector::bytes)) {
+        for (List<SourceChange> chunk : Chunks.ofChanges(suspects)) {
+            List<Item> keys = chunk.stream().map(SourceChange::key).toList();
             Map<Bytes, Item> source = transfer.source()
-                    .get(keys(chunk), (items, sequence) -> transfer.keys().byPosition(items));
-            List<Item> target = transfer.target().get(keys(chunk));
+                    .get(keys, (items, sequence) -> transfer.keys().byPosition(items));
+            List<Item> target = transfer.target().get(keys);
             for (int i = 0; i < chunk.size(); i++) {
                 SourceChange change = chunk.get(i);
                 Bytes position = transfer.keys().position(change.key());

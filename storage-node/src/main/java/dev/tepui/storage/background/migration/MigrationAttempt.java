@@ -29,17 +29,21 @@ final class MigrationAttempt implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MigrationAttempt.class);
 
     private static final long REVERSE_BACKLOG_MILLIS = 1_000;
+    /** How long a rollback restores items before the round continues. */
+    private static final long RESTORE_MILLIS = 1_000;
 
     private final MigrationContext context;
     private final MigrationSession session;
     private final ProgressRecorder recorder;
-    private final Runnable sourceCheck;
+    private final SourceTable source;
+    private final Transfer transfer;
     private final SourceFeed feed;
     private final TableSweeps sweeps;
     private final Backoff following;
     private final Backoff stepping;
     private final Backoff measuring;
     private final Backoff saving;
+    private RollbackRun rollback;
     private long requestedMillis;
     private long backlogDueMillis;
     private String reverseFailure;
@@ -51,8 +55,8 @@ final class MigrationAttempt implements AutoCloseable {
         this.session = session;
         Scheduler scheduler = context.scheduler();
         recorder = new ProgressRecorder(session, scheduler);
-        Transfer transfer = transfer(context, session, source);
-        sourceCheck = transfer.sourceCheck();
+        this.source = source;
+        transfer = transfer(context, session, source);
         feed = new SourceFeed(context, source, transfer, recorder);
         sweeps = new TableSweeps(context, transfer, recorder, log);
         following = new Backoff(scheduler::nowMillis, log);
@@ -119,10 +123,22 @@ final class MigrationAttempt implements AutoCloseable {
         }
         tryRun(measuring, () -> measureReverseBacklog(table));
         Decision decision = decide(migration, feed.status());
+        if (rollback != null && !rollback.fits(table)) {
+            rollback = null;
+        }
+        feed.await(awaitedMillis(migration));
         tryRun(stepping, () -> perform(decision, table));
         if (!isOver) {
             tryRun(saving, () -> recorder.saveIfDue(decision, problem(migration)));
         }
+    }
+
+    /** The time up to which a cutover or a rollback needs the source's stream; 0 if neither is requested. */
+    private long awaitedMillis(Migration migration) {
+        if (rollback != null) {
+            return rollback.quietUntilMillis();
+        }
+        return requestedMillis == 0 ? 0 : requestedMillis + migration.spec().quietMillis();
     }
 
     private Decision decide(Migration migration, StreamStatus stream) {
@@ -175,6 +191,9 @@ final class MigrationAttempt implements AutoCloseable {
 
     private void cutOver(Decision decision, Table table) throws InterruptedException {
         sweeps.close();
+        if (!feed.tryRecordPosition()) {
+            return;
+        }
         long now = context.nowMillis();
         recorder.recordReverse(table.migration().spec().reverseReplication() ? now : 0);
         recorder.save(decision, null);
@@ -183,15 +202,30 @@ final class MigrationAttempt implements AutoCloseable {
     }
 
     private void tryFinishRollback(Table table) throws InterruptedException {
-        if (Stages.await(session.isReverseDrained())) {
-            // A finished rollback cannot be undone, and this table is the only complete one if the source was deleted.
-            sourceCheck.run();
-            recorder.update(RunnerState::afterRollback);
-            recorder.save(decide(table.migration().in(Migration.Stage.INBOUND), null), null);
-            Stages.await(session.finishRollback());
-            isOver = true;
-            LOG.info("rolled back a migration table={}", table.name());
+        if (rollback == null) {
+            if (Stages.await(session.isReverseDrained())) {
+                rollback = new RollbackRun(session, source, transfer, table);
+            }
+            return;
         }
+        if (feed.consumedMillis() < rollback.quietUntilMillis()) {
+            return;
+        }
+        boolean restores = recorder.state().mayDiffer() && table.migration().cutover().epoch() != 0;
+        long pauseMillis = context.scheduler().nowMillis() + RESTORE_MILLIS;
+        while (restores && !rollback.tryRestore()) {
+            if (context.scheduler().nowMillis() >= pauseMillis) {
+                return;
+            }
+        }
+        // A finished rollback cannot be undone, and this table is the only complete one if the source was deleted.
+        transfer.sourceCheck().run();
+        RunnerState before = recorder.state();
+        recorder.update(RunnerState::afterRollback);
+        recorder.save(decide(table.migration().in(Migration.Stage.INBOUND), null), null);
+        Stages.await(session.finishRollback());
+        isOver = true;
+        LOG.info("rolled back a migration table={} unappliedWrites={}", table.name(), before.unapplied().count());
     }
 
     private void measureReverseBacklog(Table table) throws InterruptedException {
@@ -208,9 +242,8 @@ final class MigrationAttempt implements AutoCloseable {
     }
 
     private Problem problem(Migration migration) {
-        long foreignWrites = migration.stage() == Migration.Stage.INBOUND
-                ? 0
-                : recorder.state().foreignWrites();
+        RunnerState.Unapplied unapplied = recorder.state().unapplied();
+        boolean lacksWrites = migration.stage() != Migration.Stage.INBOUND && unapplied.count() > 0;
         return Stream.of(
                         reverseFailure == null ? null : Problems.reverseReplication(reverseFailure),
                         following.problem(),
@@ -218,7 +251,7 @@ final class MigrationAttempt implements AutoCloseable {
                         stepping.problem(),
                         sweeps.problem(),
                         measuring.problem(),
-                        foreignWrites == 0 ? null : Problems.foreignWrites(foreignWrites))
+                        lacksWrites ? Problems.unapplied(unapplied) : null)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

@@ -107,7 +107,7 @@ final class MigrationPlanner {
         }
         String verification = verificationReason(facts);
         if (verification != null) {
-            return new Decision(Step.VERIFY, Phase.VERIFYING, verification + waiting);
+            return new Decision(Step.VERIFY, Phase.VERIFYING, verification + waiting + compared(state.verification()));
         }
         return wantsCutover
                 ? drain(facts)
@@ -116,6 +116,13 @@ final class MigrationPlanner {
                         Phase.FOLLOWING,
                         "Ready for the cutover. Stop the writes to the source, and set spec.migration.primary to"
                                 + " Target.");
+    }
+
+    private static String compared(RunnerState.Verification progressOrNull) {
+        return progressOrNull == null
+                ? ""
+                : " Items compared: " + Segment.items(progressOrNull.source()) + ". Differences repaired: "
+                        + progressOrNull.differences() + ".";
     }
 
     private static String verificationReason(Facts facts) {
@@ -148,14 +155,16 @@ final class MigrationPlanner {
                             : "Applying the last changes of the source.",
                     isWritten);
         }
-        boolean isDrained = stream.caughtUpMillis() >= Math.max(facts.requestedMillis(), stream.writeReceivedMillis())
+        long quietUntil = facts.requestedMillis() + facts.migration().spec().quietMillis();
+        boolean isDrained = stream.caughtUpMillis() >= Math.max(quietUntil, stream.writeReceivedMillis())
                 && now - stream.advancedMillis() <= STALLED_MILLIS;
         return new Decision(
-                isDrained ? Step.CUT_OVER : Step.NONE, Phase.DRAINING, "Reading the source's stream to its end.");
+                isDrained ? Step.CUT_OVER : Step.NONE, Phase.DRAINING,
+ now < quietUntil ? "Waiting for delayed changes until spec.migration.quietPeriodSeconds has passed." : "Reading the source's stream to its end.");
     }
 
     private static boolean hasRecentForeignWrite(Facts facts) {
-        return facts.state().foreignWrites() > 0
+        return facts.state().unapplied().count() > 0
                 && facts.nowMillis() - facts.reported().lastSourceWriteMillis() < FOREIGN_WRITE_MILLIS;
     }
 }

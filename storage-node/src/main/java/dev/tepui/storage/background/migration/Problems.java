@@ -47,11 +47,14 @@ final class Problems {
                 : failure instanceof OperationalException && !(failure instanceof MigrationException);
     }
 
-    static Problem foreignWrites(long count) {
+    static Problem unapplied(RunnerState.Unapplied writes) {
+        String keys = writes.keys().isEmpty() ? "" : " Their keys include " + String.join(", ", writes.keys()) + ".";
         return new Problem(
                 "SourceWrittenAfterCutover",
-                "Another client has written to the source since the cutover (writes found: " + count
-                        + "). This table does not have these writes. Stop that client, and repeat its writes here.");
+                "The source has writes that this table lacks (writes found: " + writes.count() + ")." + keys
+                        + " Either a client wrote to the source after the cutover, or a write arrived after its item"
+                        + " had changed here. Stop any such client, and repeat the writes here. The members log the"
+                        + " keys.");
     }
 
     static Problem reverseReplication(String failure) {

@@ -9,9 +9,12 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Stages;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Collects a runner's state and progress, and saves both as the migration's checkpoint. Not thread-safe. */
 final class ProgressRecorder {
+    private static final Logger LOG = LoggerFactory.getLogger(ProgressRecorder.class);
     private static final long SAVE_MILLIS = 1_000;
 
     private final MigrationSession session;
@@ -71,6 +74,11 @@ final class ProgressRecorder {
         lastVerification = new MigrationProgress.Verification(
                 done.token(), nowMillis, Segment.items(done.source()), done.differences(), done.differences());
         state = state.verified();
+        LOG.info(
+                "verified a migration table={} itemsCompared={} differencesRepaired={}",
+                session.table().name(),
+                lastVerification.itemsCompared(),
+                done.differences());
     }
 
     /** Returns the current progress, without a phase of its own. */
@@ -94,6 +102,13 @@ final class ProgressRecorder {
     void save(Decision decision, Problem problem) throws InterruptedException {
         MigrationProgress progress = progress(decision, problem);
         Stages.await(session.save(new MigrationCheckpoint(progress, RunnerStateCodec.encode(state))));
+        if (problem != null && (saved.problem() == null || !saved.problem().reason().equals(problem.reason()))) {
+            LOG.warn(
+                    "a migration has a problem table={} reason={} message={}",
+                    session.table().name(),
+                    problem.reason(),
+                    problem.message());
+        }
         saved = progress;
         saveDueMillis = scheduler.nowMillis() + SAVE_MILLIS;
     }

@@ -3,6 +3,7 @@ package dev.tepui.storage.background.migration;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a runner needs to resume a migration. It is stored as the position of the checkpoint. Immutable. Pure.
@@ -13,7 +14,7 @@ import java.util.List;
  * @param unverified whether the cutover must wait for a verification
  * @param gap whether changes of the source may be missing until that verification
  * @param verification the verification in progress, or null
- * @param foreignWrites the number of writes to the source by other clients since the cutover
+ * @param unapplied the source's writes that the table lacks since the cutover
  */
 record RunnerState(
         String sourceId,
@@ -22,8 +23,29 @@ record RunnerState(
         boolean unverified,
         boolean gap,
         Verification verification,
-        long foreignWrites) {
-    static final RunnerState START = new RunnerState(null, null, null, true, false, null, 0);
+        Unapplied unapplied) {
+    static final RunnerState START = new RunnerState(null, null, null, true, false, null, Unapplied.NONE);
+
+    /**
+     * Writes to the source that have not been applied.
+     *
+     * @param keys the first few of their keys, as JSON
+     */
+    record Unapplied(long count, List<String> keys) {
+        static final Unapplied NONE = new Unapplied(0, List.of());
+        private static final int KEYS_MAX = 10;
+        private static final int KEY_MAX_LENGTH = 200;
+
+        private static String shortened(String key) {
+            return key.length() > KEY_MAX_LENGTH ? key.substring(0, KEY_MAX_LENGTH) + "…" : key;
+        }
+
+        Unapplied plus(long more, List<String> moreKeys) {
+            return new Unapplied(
+                    count + more,
+                    Stream.concat(keys.stream(), moreKeys.stream().map(Unapplied::shortened)).distinct().limit(KEYS_MAX).toList());
+        }
+    }
 
     /**
      * The progress of the initial copy.
@@ -59,33 +81,41 @@ record RunnerState(
     }
 
     RunnerState withSourceId(String id) {
-        return new RunnerState(id, stream, copy, unverified, gap, verification, foreignWrites);
+        return new RunnerState(id, stream, copy, unverified, gap, verification, unapplied);
     }
 
-    RunnerState withStream(Bytes position, long newForeignWrites) {
-        return new RunnerState(
-                sourceId, position, copy, unverified, gap, verification, foreignWrites + newForeignWrites);
+    RunnerState withStream(Bytes position) {
+        return new RunnerState(sourceId, position, copy, unverified, gap, verification, unapplied);
+    }
+
+    RunnerState withUnapplied(long count, List<String> keys) {
+        return new RunnerState(sourceId, stream, copy, unverified, gap, verification, unapplied.plus(count, keys));
+    }
+
+    /** Whether the tables may differ after a cutover, although reverse replication has drained. */
+    boolean mayDiffer() {
+        return gap || unapplied.count() > 0;
     }
 
     RunnerState withCopy(Copy progress) {
-        return new RunnerState(sourceId, stream, progress, unverified, gap, verification, foreignWrites);
+        return new RunnerState(sourceId, stream, progress, unverified, gap, verification, unapplied);
     }
 
     RunnerState withVerification(Verification progressOrNull) {
-        return new RunnerState(sourceId, stream, copy, unverified, gap, progressOrNull, foreignWrites);
+        return new RunnerState(sourceId, stream, copy, unverified, gap, progressOrNull, unapplied);
     }
 
     RunnerState verified() {
-        return new RunnerState(sourceId, stream, copy, false, false, null, foreignWrites);
+        return new RunnerState(sourceId, stream, copy, false, false, null, unapplied);
     }
 
     /** A verification in progress is discarded, because the lost changes may concern items that it has passed. */
     RunnerState afterGap() {
-        return new RunnerState(sourceId, null, copy, true, true, null, foreignWrites);
+        return new RunnerState(sourceId, null, copy, true, true, null, unapplied);
     }
 
     /** The source's changes since the cutover have not been applied, so a verification must find them. */
     RunnerState afterRollback() {
-        return new RunnerState(sourceId, stream, copy, true, gap || foreignWrites > 0, null, 0);
+        return new RunnerState(sourceId, stream, copy, true, mayDiffer(), null, Unapplied.NONE);
     }
 }

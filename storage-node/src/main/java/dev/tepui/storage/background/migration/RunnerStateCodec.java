@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <pre>
  * state         version 01 · source ID? · stream position? · copy? · unverified · gap · verification? ·
- *               foreign writes varint
+ *               unapplied writes varint; version 02 · the same · count varint · their keys …
  * copy          export? · segments
  * verification  token? · segments · segment · differences varint
  * segments      count varint · segment …
@@ -20,11 +20,14 @@ import java.util.List;
  */
 final class RunnerStateCodec {
     private static final int VERSION = 1;
+    /** From pool version 13. */
+    private static final int WITH_KEYS = 2;
 
     private RunnerStateCodec() {}
 
     static Bytes encode(RunnerState state) {
-        BinaryWriter out = new BinaryWriter(256).putByte(VERSION);
+        List<String> keys = state.unapplied().keys();
+        BinaryWriter out = new BinaryWriter(256).putByte(keys.isEmpty() ? VERSION : WITH_KEYS);
         out.putOptionalString(state.sourceId()).putOptional(state.stream());
         out.putBoolean(state.copy() != null);
         if (state.copy() != null) {
@@ -37,7 +40,12 @@ final class RunnerStateCodec {
             put(out, verification.target());
             out.putVarint(verification.differences());
         }
-        return new Bytes(out.putVarint(state.foreignWrites()).toByteArray());
+        out.putVarint(state.unapplied().count());
+        if (!keys.isEmpty()) {
+            out.putVarint(keys.size());
+            keys.forEach(out::putString);
+        }
+        return new Bytes(out.toByteArray());
     }
 
     /** Decodes a position; null is the start. */
@@ -47,7 +55,7 @@ final class RunnerStateCodec {
         }
         BinaryReader in = new BinaryReader(positionOrNull.array());
         int version = in.getByte();
-        if (version != VERSION) {
+        if (version != VERSION && version != WITH_KEYS) {
             throw new EncodingException("unknown version of a migration checkpoint: " + version);
         }
         RunnerState state = new RunnerState(
@@ -60,7 +68,7 @@ final class RunnerStateCodec {
                         ? new RunnerState.Verification(
                                 in.getOptionalString(), segments(in), segment(in), in.getVarint())
                         : null,
-                in.getVarint());
+                new RunnerState.Unapplied(in.getVarint(), version == VERSION ? List.of() : in.getList(BinaryReader::getString)));
         in.expectEnd();
         return state;
     }

@@ -9,15 +9,18 @@ import dev.tepui.storage.background.migration.source.StreamFollower;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.model.migration.MigrationSpec;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.wire.json.JsonText;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Checks the source, positions its stream and consumes it. Before the cutover, it applies the changes. Afterwards, it
- * counts those of other clients. Not thread-safe.
+ * applies those that are late, and reports those that the table lacks. Not thread-safe.
  */
 final class SourceFeed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SourceFeed.class);
@@ -27,9 +30,8 @@ final class SourceFeed implements AutoCloseable {
     /** The position of a stream with many shards is too expensive to encode after every batch. */
     private static final long POSITION_MILLIS = 500;
 
-    /** DynamoDB rounds the times of records down to seconds. */
-    private static final long RECORD_TIME_PRECISION_MILLIS = 1_000;
-
+    /** Bounds the log of a source that is still in use. */
+    private static final int LOGGED_KEYS_MAX = 10_000;
     /** How long writes of reverse replication can still arrive at the source after it has been disabled. */
     private static final long REVERSE_IN_FLIGHT_MILLIS = 5_000;
 
@@ -46,6 +48,8 @@ final class SourceFeed implements AutoCloseable {
     private boolean hasGap;
     private StreamStatus status = new StreamStatus(0, 0, 0);
     private long polledMillis;
+    private long consumedMillis;
+    private long awaitedMillis;
     private long reverseSeenMillis;
     private long positionDueMillis = Long.MIN_VALUE;
 
@@ -60,6 +64,16 @@ final class SourceFeed implements AutoCloseable {
     /** Returns null while the stream is not positioned. */
     StreamStatus status() {
         return follower == null ? null : status;
+    }
+
+    /** The changes before this time have been consumed. On a busy shard, this relies on the source's clock. */
+    long consumedMillis() {
+        return consumedMillis;
+    }
+
+    /** See {@link StreamFollower#await}. 0 ends the wait. */
+    void await(long epochMillis) {
+        awaitedMillis = epochMillis;
     }
 
     /** Whether changes may have been lost. The feed is then unusable. */
@@ -79,6 +93,7 @@ final class SourceFeed implements AutoCloseable {
                 open(table);
             }
             if (pending == null) {
+                follower.await(awaitedMillis);
                 pending = follower.poll(POLL_MILLIS);
                 polledMillis = context.nowMillis();
                 followerProblem = pending.problem();
@@ -98,21 +113,43 @@ final class SourceFeed implements AutoCloseable {
     }
 
     private void consume(Table table) throws InterruptedException {
-        OptionalLong foreign = table.migration().stage() == Migration.Stage.INBOUND ? apply(table) : watch(table);
-        if (foreign.isPresent()) {
-            status = status.caughtUp(pending.caughtUpMillis(), polledMillis);
-            pending = null;
-            recordPosition(foreign.getAsLong());
+        Optional<List<SourceChange>> unapplied =
+                table.migration().stage() == Migration.Stage.INBOUND ? apply(table) : watch(table);
+        if (unapplied.isEmpty()) {
+            return;
+        }
+        status = status.caughtUp(pending.caughtUpMillis(), polledMillis);
+        consumedMillis = pending.progressMillis();
+        pending = null;
+        // Unapplied writes are recorded with their position, so that a replay does not count them again.
+        if (!unapplied.get().isEmpty()) {
+            report(table, unapplied.get());
+            tryRecordPosition();
+        } else if (context.scheduler().nowMillis() >= positionDueMillis) {
+            tryRecordPosition();
         }
     }
 
-    /** Foreign writes are recorded with their position, so that a replay does not count them again. */
-    private void recordPosition(long foreignWrites) {
-        long now = context.scheduler().nowMillis();
-        if (foreignWrites > 0 || now >= positionDueMillis) {
-            recorder.update(state -> state.withStream(follower.checkpoint(), foreignWrites));
-            positionDueMillis = now + POSITION_MILLIS;
+    /** Records the position after all changes that have been received, unless some have not been consumed. */
+    boolean tryRecordPosition() {
+        if (pending != null) {
+            return false;
         }
+        recorder.update(state -> state.withStream(follower.checkpoint()));
+        positionDueMillis = context.scheduler().nowMillis() + POSITION_MILLIS;
+        return true;
+    }
+
+    private void report(Table table, List<SourceChange> unapplied) {
+        List<String> keys = unapplied.stream()
+                .limit(Math.max(0, LOGGED_KEYS_MAX - recorder.state().unapplied().count()))
+                .map(change -> new String(
+                        new JsonText().item(change.key().attributes()).toBytes(), StandardCharsets.UTF_8))
+                .toList();
+        keys.forEach(key -> LOG.warn("a table lacks a write to its migration's source table={} key={}", table.name(), key));
+        boolean storesKeys = context.tables().current().poolVersion() >= PoolVersion.WRITE_TRACKING;
+        recorder.update(state -> state.withUnapplied(unapplied.size(), storesKeys ? keys : List.of()));
+        recordLast(unapplied);
     }
 
     private void open(Table table) {
@@ -133,50 +170,40 @@ final class SourceFeed implements AutoCloseable {
         if (state.sourceId() == null) {
             recorder.update(known -> known.withSourceId(description.tableId()));
         }
-        recorder.update(known -> known.withStream(follower.checkpoint(), 0));
+        recorder.update(known -> known.withStream(follower.checkpoint()));
     }
 
-    private OptionalLong apply(Table table) throws InterruptedException {
-        List<SourceChange> writes = writes(table, 0);
+    private Optional<List<SourceChange>> apply(Table table) throws InterruptedException {
+        List<SourceChange> writes = writes(table, pending.changes());
         if (!writes.isEmpty()) {
             status = status.written(context.nowMillis());
             recordLast(writes);
         }
         transfer.stream().apply(pending);
         recorder.recordApplied(pending.changes().size(), Math.min(pending.progressMillis(), context.nowMillis()));
-        return OptionalLong.of(0);
+        return Optional.of(List.of());
     }
 
-    /** Returns the number of foreign writes in the batch; empty if that cannot be decided yet. */
-    private OptionalLong watch(Table table) throws InterruptedException {
-        Migration migration = table.migration();
-        // Until it has caught up, a resumed follower can repeat changes from before the cutover.
-        List<SourceChange> writes = writes(
-                table,
-                status.caughtUpMillis() == 0 ? migration.cutover().atMillis() - RECORD_TIME_PRECISION_MILLIS : 0);
-        OptionalLong foreign = OptionalLong.of(writes.size());
-        if (migration.reverseCapture() != null) {
+    /**
+     * Returns the writes of the batch that the table lacks; empty if that cannot be decided yet. The cutover has stored
+     * the exact position, so a change that was applied before it is not delivered again.
+     */
+    private Optional<List<SourceChange>> watch(Table table) throws InterruptedException {
+        List<SourceChange> changes =
+                pending.changes().stream().filter(change -> !change.precedesCopy()).toList();
+        boolean hadReverseWrites = recorder.current().reverseCaughtUpMillis() != 0;
+        Optional<List<SourceChange>> unapplied =
+                new UnappliedChanges(context, transfer, table).among(writes(table, changes), hadReverseWrites);
+        if (table.migration().reverseCapture() != null) {
             reverseSeenMillis = context.nowMillis();
-            foreign = new ForeignWriteDetector(
-                            context.groups(), context.scheduler(), transfer, table.number(), migration.reverseCapture())
-                    .count(writes);
-        } else if (recorder.current().reverseCaughtUpMillis() != 0) {
-            foreign = OptionalLong.of(0);
-            if (pending.progressMillis() > reverseSeenMillis + REVERSE_IN_FLIGHT_MILLIS) {
-                recorder.recordReverse(0);
-            }
+        } else if (hadReverseWrites && pending.progressMillis() > reverseSeenMillis + REVERSE_IN_FLIGHT_MILLIS) {
+            recorder.recordReverse(0);
         }
-        if (foreign.orElse(0) > 0) {
-            recordLast(writes);
-        }
-        return foreign;
+        return unapplied;
     }
 
-    private List<SourceChange> writes(Table table, long sinceMillis) throws InterruptedException {
-        return new ClientWrites(transfer.target(), table.timeToLive().desiredAttribute())
-                .among(pending.changes().stream()
-                        .filter(change -> change.atMillis() >= sinceMillis)
-                        .toList());
+    private List<SourceChange> writes(Table table, List<SourceChange> changes) throws InterruptedException {
+        return new ClientWrites(transfer.target(), table.timeToLive().desiredAttribute()).among(changes);
     }
 
     private void recordLast(List<SourceChange> writes) {

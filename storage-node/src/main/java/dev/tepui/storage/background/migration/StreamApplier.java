@@ -52,11 +52,7 @@ final class StreamApplier {
 
     /** Applies a batch. After a failure other than {@code STREAM_GAP}, apply the same batch again. */
     void apply(StreamFollower.Batch batch) throws InterruptedException {
-        write(batch.changes().stream()
-                .map(change -> change.newImage() == null
-                        ? MigrationWrite.delete(change.key(), nextSequence())
-                        : MigrationWrite.put(change.newImage(), nextSequence()))
-                .toList());
+        write(batch.changes());
         if (!watches.isEmpty()) {
             for (SourceChange change : batch.changes()) {
                 Bytes position = keys.position(change.key());
@@ -66,8 +62,16 @@ final class StreamApplier {
         advance(Math.max(batch.caughtUpMillis(), batch.progressMillis() - RECORD_TIME_MARGIN_MILLIS));
     }
 
-    /** A record cannot be corrected, so an invalid one is a gap. The verification then reads the current item. */
-    private void write(List<MigrationWrite> writes) throws InterruptedException {
+    /**
+     * Writes changes in their order. A record cannot be corrected, so an invalid one is a gap. The verification then
+     * reads the current item.
+     */
+    void write(List<SourceChange> changes) throws InterruptedException {
+        List<MigrationWrite> writes = changes.stream()
+                .map(change -> change.newImage() == null
+                        ? MigrationWrite.delete(change.key(), nextSequence())
+                        : MigrationWrite.put(change.newImage(), nextSequence()))
+                .toList();
         try {
             target.write(writes);
         } catch (MigrationException failure) {

@@ -1,5 +1,12 @@
 package dev.tepui.storage.background.migration;
 
+import dev.tepui.storage.background.migration.source.SourceChange;
+import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Item;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,4 +22,20 @@ record Transfer(
         StreamApplier stream,
         ItemKeys keys,
         PagePermits permits,
-        LongSupplier epochMillis) {}
+        LongSupplier epochMillis) {
+    /** Returns the last change of each item, unless the target's item equals its image. Blocks. */
+    List<SourceChange> differingFromTarget(List<SourceChange> changes) throws InterruptedException {
+        Map<Bytes, SourceChange> last = new LinkedHashMap<>();
+        changes.forEach(change -> last.put(keys.position(change.key()), change));
+        List<SourceChange> differing = new ArrayList<>();
+        for (List<SourceChange> chunk : Chunks.ofChanges(List.copyOf(last.values()))) {
+            List<Item> present = target.get(chunk.stream().map(SourceChange::key).toList());
+            for (int i = 0; i < chunk.size(); i++) {
+                if (!ItemEquality.equal(chunk.get(i).newImage(), present.get(i))) {
+                    differing.add(chunk.get(i));
+                }
+            }
+        }
+        return differing;
+    }
+}

@@ -78,6 +78,7 @@ final class ReadHandler {
             case Read.GetPlacesWithDigests places -> true;
             case Read.GetDigests digests -> true;
             case Read.GetMigrationState state -> true;
+            case Read.GetMarkedItems marked -> true;
             default -> false;
         };
     }
@@ -139,6 +140,10 @@ final class ReadHandler {
             case Read.GetPlaces wanted -> unlessMoved(wanted.after(), () -> versions.places(wanted, view));
             case Read.GetPlacesWithDigests wanted -> unlessMoved(wanted.after(), () -> versions.places(wanted, view));
             case Read.GetMigrationState wanted -> migrated.state(wanted, view);
+            case Read.GetMarkedItems wanted -> {
+                Integer owner = ownership.givenTo(wanted.from(), wanted.to());
+                yield owner == null ? migrated.marked(wanted, view) : new ReadReply.Moved(owner);
+            }
             case Read.GetMigrationCheckpoint wanted ->
                 new MigrationTransition(new CatalogueRecords(shard.group())).checkpoint(wanted, view::get);
             case Read.GetInventory() -> Inventory.of(ownership, view);

@@ -161,7 +161,7 @@ final class Transition {
             return new Reply.Moved(owner);
         }
         if (command instanceof Command.BulkPutItems puts && !puts.puts().isEmpty()) {
-            return BulkPutTransition.apply(puts, step, this::performOwn);
+            return BulkPutTransition.apply(shard.group(), puts, step, this::performOwn);
         }
         return command instanceof Command.WriteItems(var writes)
                 ? writeAll(request, writes, step)

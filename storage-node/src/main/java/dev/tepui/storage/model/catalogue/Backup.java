@@ -45,12 +45,14 @@ public record Backup(
         SYSTEM
     }
 
-    /** How far it is. Names are DynamoDB's. */
+    /** Its state. The first two names are DynamoDB's. */
     public enum Status {
         /** Its items are being copied. */
         CREATING,
         /** The table can be restored from it. */
-        AVAILABLE
+        AVAILABLE,
+        /** It was complete, but objects of it are missing. From pool version 13. */
+        DAMAGED
     }
 
     /** A backup of a single recovery point. */
@@ -122,7 +124,15 @@ public record Backup(
     /** The backup as a pool of that version may store it: members of earlier versions cannot read all its fields. */
     public Backup storableIn(int poolVersion) {
         RecoveryWindow storable = poolVersion >= PoolVersion.DISASTER_RECOVERY ? window : null;
-        return with(archive.storableIn(poolVersion), items, bytes, resource, storable);
+        Backup readable = with(archive.storableIn(poolVersion), items, bytes, resource, storable);
+        return status == Status.DAMAGED && poolVersion < PoolVersion.WRITE_TRACKING ? readable.marked(false) : readable;
+    }
+
+    /** The same completed backup as DAMAGED or as AVAILABLE. */
+    public Backup marked(boolean isDamaged) {
+        Status found = isDamaged ? Status.DAMAGED : Status.AVAILABLE;
+        return new Backup(
+                id, name, type, found, table, archive, createdAtMillis, atMillis, expiresAtMillis, items, bytes, resource, window);
     }
 
     private Backup with(Archive files, long itemCount, long sizeBytes, String owner, RecoveryWindow earlier) {

@@ -23,7 +23,7 @@ public record TableLineage(String name, List<String> tableIds, List<String> regi
     public Optional<Backup> recoveryPoint(Catalogue catalogue) {
         return tableIds.stream()
                 .flatMap(id -> catalogue.backups().values().stream()
-                        .filter(backup -> backup.status() == Backup.Status.AVAILABLE
+                        .filter(backup -> backup.status() != Backup.Status.CREATING
                                 && backup.table().id().equals(id))
                         .max(Comparator.comparingLong(Backup::atMillis))
                         .stream())

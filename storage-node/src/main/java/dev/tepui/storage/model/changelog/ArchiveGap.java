@@ -18,12 +18,10 @@ public record ArchiveGap(long fromMillis, long untilMillis) {
         return untilMillis == OPEN;
     }
 
-    /** An explanation for users. */
-    public String describe() {
-        return "Objects are missing from the object store, so the recovery points from "
-                + Instant.ofEpochMilli(fromMillis)
-                + (isOpen() ? " until the next full copy" : " until " + Instant.ofEpochMilli(untilMillis))
-                + " cannot be restored";
+    /** Returns the bounds for a message. */
+    public String period() {
+        return "from " + Instant.ofEpochMilli(fromMillis)
+                + (isOpen() ? " until the next full copy" : " until " + Instant.ofEpochMilli(untilMillis));
     }
 
     /** Whether the gap contains a recovery point from {@code firstMillis} to {@code lastMillis}, both inclusive. */

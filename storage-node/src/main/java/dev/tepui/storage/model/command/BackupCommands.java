@@ -37,6 +37,9 @@ public sealed interface BackupCommands permits Command {
     /** Removes a backup, even an unfinished one. Returns its last {@code Reply.BackupIs}, or is rejected. */
     record RemoveBackup(String id) implements OfBackups {}
 
+    /** Catalogue: records whether objects of a completed backup are missing. From pool version 13. */
+    record MarkBackup(String id, boolean isDamaged) implements OfBackups {}
+
     /**
      * Starts a job. A job that already exists continues.
      *

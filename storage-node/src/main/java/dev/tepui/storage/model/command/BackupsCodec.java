@@ -35,6 +35,8 @@ final class BackupsCodec {
                 CommandKind.KEEP_BACKUPS.put(out).putVarint(backups.size());
                 backups.forEach(backup -> BackupCodec.put(out, backup));
             }
+            case Command.MarkBackup(var id, var isDamaged) ->
+                CommandKind.MARK_BACKUP.put(out).putString(id).putBoolean(isDamaged);
             case Command.RemoveBackup(var id) ->
                 CommandKind.REMOVE_BACKUP.put(out).putString(id);
             case Command.BeginJob(var job, var table) -> {
@@ -81,6 +83,7 @@ final class BackupsCodec {
                         kind == CommandKind.FINISH_BACKUP ? List.of() : BackupCodec.getEnds(in));
             case NOTE_CRASH -> new Command.NoteCrash(in.getString(), BackupCodec.getAttempt(in));
             case KEEP_BACKUPS -> new Command.KeepBackups(in.getList(BackupCodec::getBackup));
+            case MARK_BACKUP -> new Command.MarkBackup(in.getString(), in.getBoolean());
             case REMOVE_BACKUP -> new Command.RemoveBackup(in.getString());
             case BEGIN_JOB ->
                 new Command.BeginJob(

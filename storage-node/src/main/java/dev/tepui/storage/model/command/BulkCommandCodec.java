@@ -14,8 +14,15 @@ final class BulkCommandCodec {
     private BulkCommandCodec() {}
 
     static void put(BinaryWriter out, Command.BulkPutItems command) {
-        ItemCommandCodec.putAll(CommandKind.BULK_PUT_ITEMS.put(out), command.writes());
+        Command.BulkOrigin origin = command.origin();
+        CommandKind kind = origin == null ? CommandKind.BULK_PUT_ITEMS : CommandKind.BULK_PUT_ITEMS_ONCE;
+        ItemCommandCodec.putAll(kind.put(out), command.writes());
         IndexCodec.putSchemas(out, command.globalIndexes());
+        if (origin != null) {
+            out.putString(origin.job()).putVarint(origin.part()).putVarint(origin.checkpoint());
+            out.putVarint(origin.positions().size());
+            origin.positions().forEach(out::putVarint);
+        }
     }
 
     static void put(BinaryWriter out, Command.OfBulkPut command) {
@@ -39,8 +46,11 @@ final class BulkCommandCodec {
 
     static Command get(CommandKind kind, BinaryReader in) {
         return switch (kind) {
-            case BULK_PUT_ITEMS ->
-                new Command.BulkPutItems(in.getList(BulkCommandCodec::getPut), IndexCodec.getSchemas(in));
+            case BULK_PUT_ITEMS, BULK_PUT_ITEMS_ONCE ->
+                new Command.BulkPutItems(
+                        in.getList(BulkCommandCodec::getPut),
+                        IndexCodec.getSchemas(in),
+                        kind == CommandKind.BULK_PUT_ITEMS ? null : getOrigin(in));
             case BEGIN_BULK_PUT -> new Command.BeginBulkPut(BackupCodec.getJob(in));
             case RECORD_BULK_INPUT -> new Command.RecordBulkInput(in.getString(), BulkPutCodec.getInput(in));
             case CLAIM_BULK_PART -> new Command.ClaimBulkPart(in.getString(), CommandCodec.getCount(in));
@@ -51,6 +61,11 @@ final class BulkCommandCodec {
                 new Command.StopBulkPut(in.getString(), new Job.Failure(in.getString(), in.getString()));
             default -> throw kind.unexpected("command");
         };
+    }
+
+    private static Command.BulkOrigin getOrigin(BinaryReader in) {
+        return new Command.BulkOrigin(
+                in.getString(), CommandCodec.getCount(in), in.getVarint(), in.getList(BinaryReader::getVarint));
     }
 
     private static Command.PutItem getPut(BinaryReader in) {

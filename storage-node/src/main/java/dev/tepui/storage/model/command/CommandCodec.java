@@ -97,6 +97,7 @@ public final class CommandCodec {
                     FINISH_BACKUP,
                     KEEP_BACKUPS,
                     REMOVE_BACKUP,
+                    MARK_BACKUP,
                     BEGIN_JOB,
                     FINISH_PART,
                     FINISH_JOB,
@@ -104,6 +105,7 @@ public final class CommandCodec {
                     RESTART_BACKUPS,
                     HOLD_UP_JOB -> BackupsCodec.get(kind, in);
             case BULK_PUT_ITEMS,
+                    BULK_PUT_ITEMS_ONCE,
                     BEGIN_BULK_PUT,
                     RECORD_BULK_INPUT,
                     CLAIM_BULK_PART,

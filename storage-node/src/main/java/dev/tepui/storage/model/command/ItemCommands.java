@@ -43,11 +43,27 @@ public sealed interface ItemCommands permits Command {
      *
      * @param puts at least one; all for this group's items of one table, possibly several for the same item
      * @param globalIndexes the global secondary and vector indexes whose usage the reply reports
+     * @param origin lets the group skip the records that it has written before; null before pool version 13
      */
-    record BulkPutItems(List<PutItem> puts, List<IndexSchema> globalIndexes) implements Command {
+    record BulkPutItems(List<PutItem> puts, List<IndexSchema> globalIndexes, BulkOrigin origin) implements Command {
         /** The puts as writes of items. */
         public List<OfItem> writes() {
             return Collections.unmodifiableList(puts);
+        }
+    }
+
+    /**
+     * Identifies the records of a {@link BulkPutItems} by their positions in the input of a part.
+     *
+     * @param checkpoint the position before which every record of the part has an outcome
+     * @param positions one for each put
+     */
+    record BulkOrigin(String job, int part, long checkpoint, List<Long> positions) {
+        private static final int RECORD_BITS = 40;
+
+        /** Returns the position of a record, given the number of its object within the part. */
+        public static long position(int object, long record) {
+            return (long) object << RECORD_BITS | record;
         }
     }
 }

@@ -82,7 +82,9 @@ public sealed interface MigrationCommands permits Command {
         /** After a forced recovery, a group disagrees with the catalogue. */
         HALT(7),
         /** All groups have dropped the items' versions. */
-        FORGET(8);
+        FORGET(8),
+        /** Like {@link #CUT_OVER}, but the groups then mark written items and accept late changes of the others. */
+        CUT_OVER_WITH_MARKS(9);
 
         static final CodeTable<MigrationAction> CODES = CodeTable.of(MigrationAction.class, action -> action.code);
 
@@ -94,7 +96,7 @@ public sealed interface MigrationCommands permits Command {
 
         /** Whether it reports a result from all groups, so that it must not miss one that a split has created. */
         public boolean reportsOnAllGroups() {
-            return this != CLAIM && this != CUT_OVER && this != FINISH_ROLLBACK;
+            return this != CLAIM && this != CUT_OVER && this != CUT_OVER_WITH_MARKS && this != FINISH_ROLLBACK;
         }
     }
 }

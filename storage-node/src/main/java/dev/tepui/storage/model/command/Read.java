@@ -167,4 +167,10 @@ public sealed interface Read {
      * @param capture the capture whose delivery is reported, or null
      */
     record GetMigrationState(int table, String capture) implements OfMigration {}
+
+    /**
+     * Lists the items that have been written since a table's cutover, in a range of one group. Returns a
+     * {@code ReadReply.Page} of their positions. From pool version 13.
+     */
+    record GetMarkedItems(int table, Bytes from, Bytes to) implements OfMigration {}
 }

@@ -122,6 +122,7 @@ public final class ReadCodec {
                         in.getInt(), new Bytes(in.getBytes()), CommandCodec.getCount(in), CommandCodec.getCount(in));
             case GET_DIGESTS -> new Read.GetDigests(in.getInt(), CommandCodec.getAll(in));
             case GET_MIGRATION_CHECKPOINT -> new Read.GetMigrationCheckpoint(in.getInt(), in.getBoolean());
+            case GET_MARKED_ITEMS -> new Read.GetMarkedItems(in.getInt(), new Bytes(in.getBytes()), in.getOptional());
             case GET_MIGRATION_STATE -> new Read.GetMigrationState(in.getInt(), in.getOptionalString());
             case SEARCH_VECTORS -> SearchCodec.getSearch(in);
         };

@@ -34,7 +34,8 @@ enum ReadKind {
     GET_STAMPS(92),
     SEARCH_VECTORS(110),
     GET_MIGRATION_CHECKPOINT(130),
-    GET_MIGRATION_STATE(131);
+    GET_MIGRATION_STATE(131),
+    GET_MARKED_ITEMS(132);
 
     private static final CodeTable<ReadKind> CODES = CodeTable.of(ReadKind.class, kind -> kind.code);
 

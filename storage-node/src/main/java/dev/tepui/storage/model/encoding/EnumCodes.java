@@ -148,6 +148,7 @@ final class EnumCodes {
             CodeTable.of(Backup.Status.class, constant -> switch (constant) {
                 case CREATING -> 0;
                 case AVAILABLE -> 1;
+                case DAMAGED -> 2;
             });
 
     static final CodeTable<Job.Status> JOB_STATUS = CodeTable.of(Job.Status.class, constant -> switch (constant) {

@@ -21,6 +21,10 @@ import dev.tepui.storage.model.migration.MigrationVersion;
 public final class MigrationCodec {
 
     private static final int VERSION = 1;
+    /** The version of a spec with a quiet period. */
+    private static final int WITH_QUIET_PERIOD = 2;
+    /** The prefix of a migration whose cutover has an epoch. That epoch follows. */
+    private static final int CUTOVER_EPOCH = 0x80;
 
     private static final CodeTable<Migration.Stage> STAGES =
             CodeTable.of(Migration.Stage.class, stage -> switch (stage) {
@@ -59,6 +63,9 @@ public final class MigrationCodec {
     private MigrationCodec() {}
 
     static void put(BinaryWriter out, Migration migration) {
+        if (migration.cutover().epoch() != 0) {
+            out.putByte(CUTOVER_EPOCH).putVarint(migration.cutover().epoch());
+        }
         put(out, migration.spec());
         out.putCode(STAGES, migration.stage())
                 .putVarint(migration.epoch())
@@ -72,13 +79,18 @@ public final class MigrationCodec {
     }
 
     static Migration get(BinaryReader in) {
+        long cutoverEpoch = 0;
+        if (in.peekByte() == CUTOVER_EPOCH) {
+            in.getByte();
+            cutoverEpoch = in.getVarint();
+        }
         return new Migration(
                 getSpec(in),
                 in.getCode(STAGES, "migration stage"),
                 in.getVarint(),
                 in.getInt(),
                 in.getVarint(),
-                new Migration.Cutover(in.getVarint(), in.getVarint()),
+                new Migration.Cutover(in.getVarint(), in.getVarint(), cutoverEpoch),
                 in.getBoolean(),
                 in.getBoolean(),
                 in.getBoolean());
@@ -98,7 +110,7 @@ public final class MigrationCodec {
 
     private static void put(BinaryWriter out, MigrationSpec spec) {
         MigrationSpec.Source source = spec.source();
-        out.putByte(VERSION)
+        out.putByte(spec.quietSeconds() == 0 ? VERSION : WITH_QUIET_PERIOD)
                 .putString(source.tableName())
                 .putString(source.region())
                 .putOptionalString(source.endpoint())
@@ -112,10 +124,16 @@ public final class MigrationCodec {
         out.putOptionalString(spec.verification())
                 .putBoolean(spec.reverseReplication())
                 .putCode(PRIMARIES, spec.primary());
+        if (spec.quietSeconds() != 0) {
+            out.putInt(spec.quietSeconds());
+        }
     }
 
     private static MigrationSpec getSpec(BinaryReader in) {
-        expectVersion(in, "migration");
+        int version = in.getByte();
+        if (version != VERSION && version != WITH_QUIET_PERIOD) {
+            throw new EncodingException("migration of unknown version " + version);
+        }
         return new MigrationSpec(
                 new MigrationSpec.Source(
                         in.getString(),
@@ -129,7 +147,8 @@ public final class MigrationCodec {
                         in.getBoolean() ? new MigrationSpec.Export(in.getString(), in.getString()) : null),
                 in.getOptionalString(),
                 in.getBoolean(),
-                in.getCode(PRIMARIES, "migration primary"));
+                in.getCode(PRIMARIES, "migration primary"),
+ version == VERSION ? 0 : in.getInt());
     }
 
     /** Appends a gate. */

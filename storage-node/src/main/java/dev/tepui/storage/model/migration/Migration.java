@@ -61,11 +61,13 @@ public record Migration(
      *
      * @param version the version of the table's consumers that opened the table; identifies the cutover
      * @param atMillis epoch milliseconds
+     * @param epoch the epoch of the runner that opened the table; 0 if the groups do not mark the items that are written
+     *     afterwards, as before pool version 13
      */
-    public record Cutover(long version, long atMillis) {
+    public record Cutover(long version, long atMillis, long epoch) {
 
         /** Of a table that has never been cut over. */
-        public static final Cutover NONE = new Cutover(0, 0);
+        public static final Cutover NONE = new Cutover(0, 0, 0);
     }
 
     /** A migration that begins. */
@@ -82,6 +84,11 @@ public record Migration(
     /** Whether client writes are rejected and expiry is paused. Groups follow when it is {@link #settled}. */
     public boolean isWriteProtected() {
         return stage != Stage.OPEN && stage != Stage.ENDING;
+    }
+
+    /** Whether the runner can apply a change to an item that has not been written since the cutover. */
+    public boolean acceptsLateChanges() {
+        return stage == Stage.OPEN && cutover.epoch() != 0;
     }
 
     /** Whether a sink that was created at a version of the table's consumers waits for the first cutover. */
@@ -109,7 +116,7 @@ public record Migration(
             case CHECKING, ROLLING_BACK, HALTED -> Writer.NONE;
             case ENDING -> null;
         };
-        long accepted = writer == Writer.MIGRATION ? epoch : 0;
+        long accepted = writer == Writer.MIGRATION ? epoch : cutover.epoch();
         return writer == null ? null : new MigrationGate(writer, accepted, versionsNumber, cutover.version());
     }
 
@@ -218,7 +225,7 @@ public record Migration(
         MigrationSpec kept = agrees
                 ? spec
                 : new MigrationSpec(
-                        spec.source(), spec.copy(), spec.verification(), spec.reverseReplication(), Primary.SOURCE);
+                        spec.source(), spec.copy(), spec.verification(), spec.reverseReplication(), Primary.SOURCE, spec.quietSeconds());
         return new Migration(kept, next, epoch, versionsNumber, since, cutover, withdrawn, false, false);
     }
 

@@ -5,9 +5,20 @@ package dev.tepui.storage.model.migration;
  *
  * @param verification a token whose change requests another verification; null if there is none
  * @param reverseReplication whether changes after the cutover are written to the source
+ * @param quietSeconds how long a cutover or rollback waits for delayed changes; 0 if unspecified
  */
 public record MigrationSpec(
-        Source source, Copy copy, String verification, boolean reverseReplication, Primary primary) {
+        Source source, Copy copy, String verification, boolean reverseReplication, Primary primary, int quietSeconds) {
+    /** The longest quiet period. */
+    public static final int QUIET_SECONDS_MAX = 900;
+
+    private static final int DEFAULT_QUIET_SECONDS = 10;
+
+    /** Returns the effective quiet period. */
+    public long quietMillis() {
+        return 1_000L * (quietSeconds == 0 ? DEFAULT_QUIET_SECONDS : quietSeconds);
+    }
+
 
     /** The table to which the application writes, or is to write. */
     public enum Primary {

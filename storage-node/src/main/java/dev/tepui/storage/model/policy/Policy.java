@@ -25,12 +25,17 @@ public final class Policy {
      * @throws PolicyException if it is invalid or cannot be enforced as written
      */
     public static Policy ofResource(String json) {
-        return new PolicyReader(true).read(json);
+        return new PolicyReader(PrincipalReader::read).read(json);
+    }
+
+    /** Parses a resource policy that is stored but not enforced, so that it may name any principal of AWS. */
+    public static Policy ofUnenforcedResource(String json) {
+        return new PolicyReader((value, place) -> Principals.NONE).read(json);
     }
 
     /** Parses a session policy, which names no principals. Throws like {@link #ofResource}. */
     public static Policy ofSession(String json) {
-        return new PolicyReader(false).read(json);
+        return new PolicyReader(null).read(json);
     }
 
     /** Whether a condition or a variable refers to the tags of the table or of the request. */

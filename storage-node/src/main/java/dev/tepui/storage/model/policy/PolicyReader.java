@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -23,17 +24,14 @@ final class PolicyReader {
     private static final String CONDITION = "Condition";
     private static final String PRINCIPAL = "Principal";
 
-    private final boolean hasPrincipals;
+    private final BiFunction<Object, String, Principals> principals;
     private final Set<ConditionKey> usedKeys = EnumSet.noneOf(ConditionKey.class);
     private PatternReader patterns;
     private String laterAction;
 
-    /**
-     * {@code hasPrincipals} is true for a resource policy, whose statements name principals, and false for a session
-     * policy.
-     */
-    PolicyReader(boolean hasPrincipals) {
-        this.hasPrincipals = hasPrincipals;
+    /** {@code principalsOrNull} parses the element Principal, given its place. A session policy has no such element. */
+    PolicyReader(BiFunction<Object, String, Principals> principalsOrNull) {
+        principals = principalsOrNull;
     }
 
     Policy read(String json) {
@@ -99,7 +97,7 @@ final class PolicyReader {
     private Pattern action(String text) {
         Pattern pattern = new PatternReader(false, usedKeys::add).wildcards(text);
         boolean isOfAnother = !text.regionMatches(true, 0, Actions.SERVICE, 0, Actions.SERVICE.length());
-        if (!pattern.isAnything() && isOfAnother && !hasPrincipals && text.indexOf(':') > 0) {
+        if (!pattern.isAnything() && isOfAnother && principals == null && text.indexOf(':') > 0) {
             // A session policy may also cover other services, which evaluate it themselves.
             return pattern;
         }
@@ -117,11 +115,11 @@ final class PolicyReader {
             throw new PolicyException(place + ".NotPrincipal: is not supported; use \"Principal\": \"*\" with the"
                     + " condition ArnNotEquals on aws:PrincipalArn");
         }
-        if (hasPrincipals != members.containsKey(PRINCIPAL)) {
+        if ((principals == null) == members.containsKey(PRINCIPAL)) {
             throw new PolicyException(
-                    place + ": " + (hasPrincipals ? "has no Principal" : "a session policy must not have a Principal"));
+                    place + ": " + (principals != null ? "has no Principal" : "a session policy must not have a Principal"));
         }
-        return hasPrincipals ? PrincipalReader.read(members.get(PRINCIPAL), place + "." + PRINCIPAL) : Principals.ALL;
+        return principals != null ? principals.apply(members.get(PRINCIPAL), place + "." + PRINCIPAL) : Principals.ALL;
     }
 
     private List<Condition> conditions(Object valueOrNull, String place) {

@@ -14,7 +14,7 @@ public interface PoolVersion {
     int FIRST = 1;
 
     /** The highest version that this binary supports. */
-    int NEWEST = 12;
+    int NEWEST = 13;
 
     /** The first with fresh reads, handshakes between members, and DynamoDB's rules for item sizes and updates. */
     int FRESH_READS = 2;
@@ -53,6 +53,9 @@ public interface PoolVersion {
 
     /** The first version with Lambda and Kafka sinks, sink credentials and live migration. */
     int INTEGRATIONS = 12;
+
+    /** The first version in which groups remember the records of bulk puts and the items written after a cutover. */
+    int WRITE_TRACKING = 13;
 
     /** Returns the pool version as known to this node, which never decreases. Thread-safe. Non-blocking. */
     int get();

@@ -45,7 +45,7 @@ public record FenceAdmin(Tables tables, FencingTokens tokens) {
     }
 
     /**
-     * Identifies the table that currently has a name. Fails if the body has a fence that a later attempt has raised.
+     * Identifies the table that currently has a name. Responds with 409 if a later attempt has raised the body's fence.
      */
     CompletionStage<AdminResponse> check(JsonObject body) {
         String name = AdminJson.string(body, "tableName");
@@ -55,7 +55,11 @@ public record FenceAdmin(Tables tables, FencingTokens tokens) {
                 .thenCompose(caughtUp -> tables.seenBy(tokens.areAvailable() ? Attempt.fencedBy(fence) : null, name))
                 .thenApply(table -> table == null
                         ? AdminResponse.error(404, "NotFound", "Table not found: " + name)
-                        : AdminResponse.json(200, identity(table)));
+                        : AdminResponse.json(200, identity(table)))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof Tables.SupersededException superseded
+                        ? CompletableFuture.completedFuture(
+                                AdminResponse.error(409, "Superseded", superseded.getMessage()))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static byte[] identity(Table table) {

@@ -65,7 +65,8 @@ final class MigrationJson {
                 copy == null ? Copy.DEFAULT : copy(copy),
                 text(migration, "verification"),
                 reverseReplication,
-                primary);
+                primary,
+                (int) count(migration, "quietPeriodSeconds", MigrationSpec.QUIET_SECONDS_MAX));
     }
 
     private static Source source(JsonObject source) {
@@ -163,6 +164,9 @@ final class MigrationJson {
                 .endObject();
         if (!spec.copy().equals(Copy.DEFAULT)) {
             write(out.name("copy"), spec.copy());
+        }
+        if (spec.quietSeconds() > 0) {
+            out.member("quietPeriodSeconds", spec.quietSeconds());
         }
         out.member("verification", spec.verification())
                 .member("reverseReplication", spec.reverseReplication())

@@ -115,7 +115,7 @@ public final class TableAdmin {
         String rejection = tables.current().get(name) == null
                 ? null
                 : PolicyJson.problem(
-                        definition.options().policies(), tables.current().poolVersion());
+                        definition.options().policies(), tables.current().poolVersion(), true);
         boolean counts = rejection == null && tables.current().poolVersion() >= PoolVersion.SECURITY;
         return put(counts ? definition : definition.with((ResourcePolicies) null), body, rejection);
     }

@@ -42,6 +42,6 @@ record TableBackups(RestorableTimes times, String failure, Job filling, RestoreS
 
     private static String openGap(RestorableTimes times) {
         ArchiveGap gap = times.gapBetween(times.lastMillis(), times.lastMillis());
-        return gap == null ? null : gap.describe();
+        return gap == null ? null : times.describe(gap);
     }
 }

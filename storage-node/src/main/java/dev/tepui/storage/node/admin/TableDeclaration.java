@@ -24,7 +24,7 @@ public final class TableDeclaration {
     public TableDeclaration(String json, TableDefinitionJson definitions) {
         body = AdminJson.putTable(Buffer.buffer(json));
         definition = definitions.read(body.definition());
-        String problem = PolicyJson.problem(definition.options().policies(), PoolVersion.NEWEST);
+        String problem = PolicyJson.problem(definition.options().policies(), PoolVersion.NEWEST, false);
         if (problem != null) {
             throw new IllegalArgumentException(problem);
         }

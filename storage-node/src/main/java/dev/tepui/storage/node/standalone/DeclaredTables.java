@@ -23,10 +23,12 @@ final class DeclaredTables {
 
     private final Tables tables;
     private final TableSettler settler;
+    private final SimulatedKeys keys;
     private final Map<DeclaredTable, TableDeclaration> declarations = new LinkedHashMap<>();
 
     /** Validates all tables; throws {@link DeclaredTable.RejectedException} for the first invalid one. */
-    DeclaredTables(List<DeclaredTable> declared, NodeExtension.Host host, TableSettler settler) {
+    DeclaredTables(List<DeclaredTable> declared, NodeExtension.Host host, TableSettler settler, SimulatedKeys keys) {
+        this.keys = keys;
         this.tables = host.pool().tables();
         this.settler = settler;
         for (DeclaredTable table : declared) {
@@ -53,7 +55,10 @@ final class DeclaredTables {
         return (present == null ? CompletableFuture.<Void>completedFuture(null) : settle(declared, present))
                 .thenCompose(settled -> declaration.applyTo(tables))
                 .thenCompose(reply -> switch (reply) {
-                    case Reply.TableIs(Table table) -> settle(declared, table);
+                    case Reply.TableIs(Table table) -> {
+ keys.set(table, declared.kmsKey());
+ yield settle(declared, table);
+}
                     case Reply.Rejected rejected ->
                         throw new DeclaredTable.RejectedException(
                                 declared.source(), rejected.message() + (present == null ? "" : ADVICE));

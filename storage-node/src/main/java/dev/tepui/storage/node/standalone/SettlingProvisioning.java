@@ -24,6 +24,11 @@ record SettlingProvisioning(Provisioning standard, Supplier<TableSettler> settle
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     @Override
+    public boolean enforcesPolicies() {
+        return false;
+    }
+
+    @Override
     public CompletionStage<Table> create(TableDefinition definition, byte[] createTableJson, Attempt attemptOrNull) {
         return standard.create(definition, createTableJson, attemptOrNull).thenCompose(this::settle);
     }

@@ -1,12 +1,15 @@
 package dev.tepui.storage.node.standalone;
 
+import dev.tepui.storage.api.Api;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.capacity.TableCapacities;
+import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.Provisioning;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +29,7 @@ final class StandaloneExtension implements NodeExtension {
             Thread.ofPlatform().daemon().name("standalone").factory());
     private final boolean throttling;
     private final TokenScope tokens;
+    private final SimulatedKeys keys;
     private final CompletionStage<List<DeclaredTable>> declared;
     private volatile Host host;
     private volatile TableSettler settler;
@@ -33,9 +37,10 @@ final class StandaloneExtension implements NodeExtension {
     /** Used only on the blocking thread. */
     private DeclaredTables tables;
 
-    StandaloneExtension(TokenScope tokens, CompletionStage<List<DeclaredTable>> declared, boolean throttling) {
+    StandaloneExtension(Path directory, CompletionStage<List<DeclaredTable>> declared, boolean throttling) {
         this.throttling = throttling;
-        this.tokens = tokens;
+        this.tokens = new TokenScope(directory.resolve("token-scope"));
+        this.keys = new SimulatedKeys(directory.resolve("sse"));
         this.declared = declared;
     }
 
@@ -66,8 +71,8 @@ final class StandaloneExtension implements NodeExtension {
     }
 
     @Override
-    public String storedToken(String token) {
-        return tokens.storedToken(token);
+    public Api.Adaptation adaptation(Groups groups) {
+        return new Api.Adaptation(tokens::storedToken, new IndexAwaitingGroups(groups, this::host), keys);
     }
 
     @Override
@@ -90,7 +95,7 @@ final class StandaloneExtension implements NodeExtension {
                 this::isObjectStoreChecked,
                 "the check of the backup directory",
                 List.of("archive-pool-check", "archive-lost-pools"));
-        tables = new DeclaredTables(declared.toCompletableFuture().join(), host, settler);
+        tables = new DeclaredTables(declared.toCompletableFuture().join(), host, settler, keys);
         tables.apply();
     }
 

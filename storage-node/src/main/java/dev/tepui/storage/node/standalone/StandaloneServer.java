@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * member/       the member's data directory
  * buckets/      the object store, with one subdirectory per bucket
+ * sse/          see {@link SimulatedKeys}
  * token-scope   see {@link TokenScope}
  * </pre>
  */
@@ -60,7 +61,7 @@ public final class StandaloneServer implements AutoCloseable {
                     e);
         }
         extension = new StandaloneExtension(
-                new TokenScope(directory.resolve("token-scope")), tables, settings.throttling());
+                directory, tables, settings.throttling());
         node = new Node(configuration(settings, directory.resolve("member"), buckets), extension);
     }
 

@@ -73,7 +73,7 @@ record InPlaceRestores(
     private CompletionStage<Reply> stage(Catalogue catalogue, Table table, RestoreSource source) {
         String id = identity.ids().get().toString();
         Generation.Restore restore = new Generation.Restore(id, table.id(), key(source));
-        RestoreSources sources = new RestoreSources(groups, identity, table.definition());
+        RestoreSources sources = new RestoreSources(groups, identity, table.definition(), true);
         return sources.begin(source, catalogue, id, job -> {
                     Reply rejection = sources.recentFailure(source, job, catalogue);
                     return rejection == null

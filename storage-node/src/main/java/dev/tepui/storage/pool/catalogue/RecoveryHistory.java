@@ -8,7 +8,6 @@ import dev.tepui.storage.pool.placement.Groups;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -59,16 +58,20 @@ public record RecoveryHistory(String name, List<Incarnation> incarnations) {
         return incarnations.stream().filter(one -> one.backup() != null).findFirst();
     }
 
+    /** Whether a time is after the recovery window of a table that is still being archived. */
+    boolean isTooRecent(long millis) {
+        Incarnation newest = incarnations.getFirst();
+        return newest.backup() == null && newest.times().areKnown() && millis > newest.times().lastMillis();
+    }
+
     /** Explains to a user why no incarnation can be restored to that second, and lists the recovery windows. */
     public String describeMissing(long millis) {
-        Optional<ArchiveGap> gap = incarnations.stream()
-                .map(Incarnation::times)
-                .filter(times -> times.firstMillis() <= millis && millis <= times.lastMillis())
-                .map(times -> times.gapBetween(millis, millis))
-                .filter(Objects::nonNull)
-                .findFirst();
-        if (gap.isPresent()) {
-            return "Table '" + name + "': " + gap.get().describe();
+        for (Incarnation incarnation : incarnations) {
+            RestorableTimes times = incarnation.times();
+            ArchiveGap gap = times.gapBetween(millis, millis);
+            if (gap != null && times.firstMillis() <= millis && millis <= times.lastMillis()) {
+                return "Table '" + name + "': " + times.describe(gap);
+            }
         }
         String windows = incarnations.reversed().stream()
                 .map(Incarnation::times)

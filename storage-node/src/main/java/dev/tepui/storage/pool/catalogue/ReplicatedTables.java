@@ -20,6 +20,7 @@ import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.model.table.WarmThroughputFloor;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.List;
@@ -163,7 +164,7 @@ public final class ReplicatedTables implements Tables {
                     case Reply.TableIs(var table) -> table;
                     case Reply.Rejected rejected
                     when rejected.kind() == Reply.Rejected.Kind.RESOURCE_IN_USE ->
-                        throw new Groups.UnavailableException(rejected.message());
+                        throw new SupersededException(rejected.message());
                     default -> null;
                 });
     }
@@ -224,7 +225,7 @@ public final class ReplicatedTables implements Tables {
                 return declare(definition, sinks, resource, id);
             }
             Command.DeclareTable declaration = declaration(definition, sinks, resource, id);
-            RestoreSources sources = new RestoreSources(groups, identity, definition);
+            RestoreSources sources = new RestoreSources(groups, identity, definition, false);
             GroupLayout layout = groups.layout();
             return sources.begin(source, catalogue, id, job -> {
                         Reply rejection = resource == null ? null : sources.recentFailure(source, job, catalogue);
@@ -295,8 +296,12 @@ public final class ReplicatedTables implements Tables {
 
     private Command.DeclareTable declaration(
             TableDefinition definition, List<StreamSink> sinks, String resource, String id) {
+        Table present = current().get(definition.name());
+        TableDefinition wanted = present == null || present.status() == Table.Status.DELETING
+                ? definition
+                : WarmThroughputFloor.keep(present.definition(), definition);
         return new Command.DeclareTable(
-                UpgradeGate.readable(definition, current().poolVersion()).withReplicas(otherRegions(definition)),
+                UpgradeGate.readable(wanted, current().poolVersion()).withReplicas(otherRegions(definition)),
                 sinks,
                 resource,
                 id,
@@ -332,9 +337,13 @@ public final class ReplicatedTables implements Tables {
 
     @Override
     public CompletionStage<Reply> change(String name, TableChange change) {
+        Table present = current().get(name);
+        TableChange wanted = present == null || change.rejection(present) != null
+                ? change
+                : WarmThroughputFloor.keep(present.definition(), change);
         return writeUnless(
-                lackOfRoom(current().get(name), change),
-                new Command.ChangeTable(name, change, identity.epochMillis().getAsLong()));
+                lackOfRoom(present, change),
+                new Command.ChangeTable(name, wanted, identity.epochMillis().getAsLong()));
     }
 
     private CompletionStage<Reply> writeUnless(CompletionStage<Reply.Rejected> rejection, Command command) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.catalogue;
 
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.RecoveryWindow;
@@ -9,6 +10,7 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.List;
@@ -26,9 +28,10 @@ import java.util.stream.Stream;
  * @param gaps the gaps of all groups, in any order
  * @param layout the hash ranges of the groups that reported these times; null if none did
  * @param ends as in {@link Archive}, for every recovery point up to the last
+ * @param followsRecovery whether the pool has had a forced recovery
  */
 public record RestorableTimes(
-        long firstMillis, long lastMillis, List<ArchiveGap> gaps, GroupLayout layout, List<Position> ends) {
+        long firstMillis, long lastMillis, List<ArchiveGap> gaps, GroupLayout layout, List<Position> ends, boolean followsRecovery) {
     /** The value for a table without recovery points. */
     public static final RestorableTimes NONE = between(0, -1);
 
@@ -36,7 +39,7 @@ public record RestorableTimes(
 
     /** Every second of an interval. */
     private static RestorableTimes between(long firstMillis, long lastMillis) {
-        return new RestorableTimes(firstMillis, lastMillis, List.of(), null, List.of());
+        return new RestorableTimes(firstMillis, lastMillis, List.of(), null, List.of(), false);
     }
 
     /** The recovery points that a backup retains. */
@@ -46,7 +49,7 @@ public record RestorableTimes(
                 backup.atMillis(),
                 backup.window() == null ? List.of() : backup.window().gaps(),
                 backup.archive().layout(),
-                backup.archive().ends());
+                backup.archive().ends(), false);
     }
 
     /**
@@ -64,7 +67,7 @@ public record RestorableTimes(
                 Long.MAX_VALUE,
                 List.of(),
                 layout,
-                List.of()));
+                List.of(), RecoveryEpoch.of(groups.appliedIndex(Replica.CATALOGUE)) > 0));
         for (int group = 0; group < layout.count(); group++) {
             all = all.thenCombine(
                     groups.read(group, new Read.GetArchives(table.number()), false),
@@ -77,14 +80,14 @@ public record RestorableTimes(
     /** Adds the next group; null if it has recorded no progress. */
     private RestorableTimes and(ArchiveProgress group) {
         if (group == null || group.firstMillis() == 0) {
-            return new RestorableTimes(firstMillis, -1, gaps, layout, List.of());
+            return new RestorableTimes(firstMillis, -1, gaps, layout, List.of(), followsRecovery);
         }
         return new RestorableTimes(
                 Math.max(firstMillis, group.firstMillis()),
                 Math.min(lastMillis, group.lastMillis()),
                 Stream.concat(gaps.stream(), group.gaps().stream()).toList(),
                 layout,
-                Stream.concat(ends.stream(), Stream.of(group.copied())).toList());
+                Stream.concat(ends.stream(), Stream.of(group.copied())).toList(), followsRecovery);
     }
 
     /** The start of the recovery window. */
@@ -121,6 +124,15 @@ public record RestorableTimes(
                 .filter(gap -> gap.overlaps(fromMillis, toMillis))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Explains one of the gaps to a user. */
+    public String describe(ArchiveGap gap) {
+        return followsRecovery
+                ? "The recovery points " + gap.period() + " cannot be restored. The pool has had a forced recovery, which"
+                        + " leaves such a gap. If that was at another time, objects are missing from the object store"
+                : "Objects are missing from the object store, so the recovery points " + gap.period()
+                        + " cannot be restored";
     }
 
     /** The recovery points before the last, in the form in which they are stored. */

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.catalogue.RecoveryHistory.Incarnation;
 import dev.tepui.storage.pool.placement.Groups;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,8 +24,9 @@ import java.util.function.Function;
  *
  * @param identity the pool's identity
  * @param target the definition of the new table
+ * @param awaitsTime whether a time that is too recent is a conflict instead of an invalid request
  */
-record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDefinition target) {
+record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDefinition target, boolean awaitsTime) {
     private static final String BACKUP = "/backup/";
     private static final String IMPORT = "/import/";
     private static final long SECOND_MILLIS = 1_000;
@@ -127,7 +129,18 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         long moment = atMillis == 0 ? newest.times().latestMillis() : wholeSecond(atMillis);
         return history.at(moment)
                 .map(source -> beginIfKeyMatches(source.table(), of(source, moment, catalogue), begin))
-                .orElseGet(() -> rejected(Kind.INVALID_RESTORE_TIME, history.describeMissing(moment)));
+                .orElseGet(() -> rejectTime(history, moment));
+    }
+
+    /** The operator retries a conflict, so a time that has passed takes effect as soon as it is archived. */
+    private CompletionStage<Reply> rejectTime(RecoveryHistory history, long millis) {
+        if (!history.isTooRecent(millis) || millis > identity.epochMillis().getAsLong() + SECOND_MILLIS) {
+            return rejected(Kind.INVALID_RESTORE_TIME, history.describeMissing(millis));
+        }
+        return rejected(
+                awaitsTime ? Kind.RESOURCE_IN_USE : Kind.INVALID_RESTORE_TIME,
+                "The time " + Instant.ofEpochMilli(millis) + " is too recent. The restore waits until table '"
+                        + history.name() + "' has been archived up to it, which usually takes a minute");
     }
 
     /** Whether the newest recovery points are those that a restore in place left of a table without PITR. */

@@ -15,6 +15,7 @@ import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.placement.Groups;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,13 @@ import java.util.function.Predicate;
  * {@code placement.Groups}.
  */
 public interface Tables {
+    /** A later attempt of the same request has begun. */
+    final class SupersededException extends Groups.UnavailableException {
+        SupersededException(String message) {
+            super(message);
+        }
+    }
+
     /** Returns this node's copy of the catalogue, which may be slightly stale. Never null. */
     Catalogue current();
 

@@ -27,6 +27,8 @@ final class UpgradeGate {
             new Reply.Rejected(Kind.VALIDATION, "A stream sink can set localWritesOnly" + UPGRADED);
     private static final Reply.Rejected MIGRATION =
             new Reply.Rejected(Kind.VALIDATION, "Live migration becomes available" + UPGRADED);
+    private static final Reply.Rejected QUIET_PERIOD =
+            new Reply.Rejected(Kind.VALIDATION, "A migration can set quietPeriodSeconds" + UPGRADED);
     private static final Reply.Rejected SINK_INTEGRATIONS = new Reply.Rejected(
             Kind.VALIDATION,
             "Function and Kafka sinks, and a stream sink's credentials, filters, batching and starting position,"
@@ -43,6 +45,8 @@ final class UpgradeGate {
             case Command.DeclareTable declare
             when poolVersion < PoolVersion.INTEGRATIONS && declare.migration() != null -> MIGRATION;
             case Command.DeclareTable declare
+            when poolVersion < PoolVersion.WRITE_TRACKING && hasQuietPeriod(declare) -> QUIET_PERIOD;
+            case Command.DeclareTable declare
             when poolVersion < PoolVersion.DISASTER_RECOVERY && hasLocalSink(declare) -> LOCAL_SINKS;
             case Command.DeclareTable declare
             when poolVersion < PoolVersion.INTEGRATIONS
@@ -55,6 +59,12 @@ final class UpgradeGate {
             case Command.BeginJob(var job, var table) when table != null -> rejection(table, poolVersion);
             default -> null;
         };
+    }
+
+    private static boolean hasQuietPeriod(Command.DeclareTable declare) {
+        return declare.migration() != null
+                && declare.migration().spec() != null
+                && declare.migration().spec().quietSeconds() != 0;
     }
 
     private static boolean hasLocalSink(Command.DeclareTable declare) {

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -168,24 +170,37 @@ final class MigratedItems {
 
     /** {@code fromOrNull} is the first position that has not been read. */
     CompletionStage<MigrationSession.Page> scan(Bytes fromOrNull, int maxItems) {
+        return page(
+                fromOrNull,
+                (from, to) ->
+                        new Read.GetRange(table.number(), from, to, Read.Direction.FORWARD, maxItems, BATCH_BYTES),
+                item -> ItemCodec.decode(item.array()));
+    }
+
+    CompletionStage<MigrationSession.Page> writtenKeys(Bytes fromOrNull) {
+        return page(
+                fromOrNull,
+                (from, to) -> new Read.GetMarkedItems(table.number(), from, to),
+                position -> new Item(codec.decode(position)));
+    }
+
+    private CompletionStage<MigrationSession.Page> page(
+            Bytes fromOrNull, BiFunction<Bytes, Bytes, Read> reads, Function<Bytes, Item> decoder) {
         GroupLayout layout = groups.layout();
         Bytes from = fromOrNull == null ? KeyCodec.hashes(0, 0).from() : fromOrNull;
         int group = layout.groupOf(KeyCodec.Key.at(from).hash());
         int lastHash = layout.lastHash(group);
         Bytes to = KeyCodec.hashes(lastHash, lastHash).to();
-        Read read = new Read.GetRange(table.number(), from, to, Read.Direction.FORWARD, maxItems, BATCH_BYTES);
-        return groups.read(group, read, true).thenCompose(reply -> switch (reply) {
+        return groups.read(group, reads.apply(from, to), true).thenCompose(reply -> switch (reply) {
             case ReadReply.Page page -> {
-                List<Item> items = page.items().stream()
-                        .map(item -> ItemCodec.decode(item.array()))
-                        .toList();
+                List<Item> items = page.items().stream().map(decoder).toList();
                 Bytes nextGroup = lastHash == StoreLayout.HASH_MAX
                         ? null
                         : KeyCodec.hashes(lastHash + 1, lastHash + 1).from();
                 yield CompletableFuture.completedFuture(new MigrationSession.Page(
                         items, page.lastKey() == null ? nextGroup : KeyCodec.after(page.lastKey())));
             }
-            case ReadReply.Moved moved -> groups.layoutAfter(layout).thenCompose(split -> scan(from, maxItems));
+            case ReadReply.Moved moved -> groups.layoutAfter(layout).thenCompose(split -> page(from, reads, decoder));
             default -> throw deleted();
         });
     }

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.AllGroups;
 import dev.tepui.storage.pool.placement.Groups;
@@ -81,9 +82,15 @@ public final class MigrationSession {
         return items.scan(afterOrNull, maxItems);
     }
 
+    /** Like {@link #scan}, for the keys of the items that have been written or deleted since a cutover with marks. */
+    public CompletionStage<Page> writtenKeys(Bytes afterOrNull) {
+        return items.writtenKeys(afterOrNull);
+    }
+
     /** Opens the table. Completes when every group accepts client writes. The session can still save checkpoints. */
     public CompletionStage<Void> cutOver(long nowMillis) {
-        return advance(MigrationAction.CUT_OVER, 0, nowMillis);
+        boolean marks = migrations.tables().current().poolVersion() >= PoolVersion.WRITE_TRACKING;
+        return advance(marks ? MigrationAction.CUT_OVER_WITH_MARKS : MigrationAction.CUT_OVER, 0, nowMillis);
     }
 
     /** Whether a rollback has closed the table in every group, and the source has received all its changes. */

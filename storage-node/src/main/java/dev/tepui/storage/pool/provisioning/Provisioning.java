@@ -21,6 +21,11 @@ import java.util.concurrent.CompletionStage;
  * reaches a table that was recreated under the same name.
  */
 public interface Provisioning {
+    /** Whether the resource policies of tables have an effect, and must therefore name principals of the pool. */
+    default boolean enforcesPolicies() {
+        return true;
+    }
+
     /** Creates a table. {@code createTableJson} is the original request. */
     CompletionStage<Table> create(TableDefinition definition, byte[] createTableJson, Attempt attemptOrNull);
 

@@ -45,17 +45,17 @@ public final class PolicyJson {
         if (policy == null) {
             return null;
         }
-        read(policy);
+        read(policy, false);
         return new ResourcePolicies(policy, null);
     }
 
-    /** Parses a policy. Throws an {@link ApiError} if it is invalid. */
-    public static Policy read(String policy) {
+    /** Parses a policy. Throws an {@link ApiError} if it is invalid. Only enforced policies need known principals. */
+    public static Policy read(String policy, boolean isEnforced) {
         if (policy.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             throw ApiError.validation("Invalid policy document: it has more than " + MAX_BYTES + " bytes");
         }
         try {
-            return Policy.ofResource(policy);
+            return isEnforced ? Policy.ofResource(policy) : Policy.ofUnenforcedResource(policy);
         } catch (PolicyException wrong) {
             throw ApiError.validation("Invalid policy document: " + wrong.getMessage());
         }
@@ -71,14 +71,14 @@ public final class PolicyJson {
     }
 
     /** Returns why the policies are invalid at a pool version; null if they are valid or absent. */
-    public static String problem(ResourcePolicies policiesOrNull, int poolVersion) {
+    public static String problem(ResourcePolicies policiesOrNull, int poolVersion, boolean areEnforced) {
         if (policiesOrNull == null) {
             return null;
         }
         try {
             Stream.of(policiesOrNull.table(), policiesOrNull.stream())
                     .filter(policy -> policy != null)
-                    .forEach(policy -> checkSupported(read(policy), poolVersion));
+                    .forEach(policy -> checkSupported(read(policy, areEnforced), poolVersion));
             return null;
         } catch (ApiError rejected) {
             return rejected.getMessage();

@@ -14,7 +14,9 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.simulation.VirtualTime;
+import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class BackupFinalizerTest {
@@ -57,6 +59,35 @@ class BackupFinalizerTest {
 
         assertThat(world.catalogue().backups().get("1").status()).isEqualTo(Backup.Status.CREATING);
         assertThat(world.catalogue().backups().get("2").status()).isEqualTo(Backup.Status.AVAILABLE);
+    }
+
+    @Test
+    void shouldMarkABackupAsDamagedWhileItsObjectsAreMissing() throws IOException {
+        ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
+        Table table = world.declare("orders", false);
+        Archive archive = world.beginBackup(table, "1").archive();
+        world.store.names().forEach(world.store::delete);
+        for (int group = 0; group < ArchiveTaskFixture.GROUPS; group++) {
+            new ArchiveWriter(world.store, archive, group)
+                    .copy(KeyCodec.of(table), Position.START)
+                    .finish(1_000);
+        }
+        world.apply(new Command.FinishBackup("1", 1_000, 0, 0, List.of()));
+        String lost = List.copyOf(world.store.names()).getLast();
+        byte[] content = world.store.get(lost).readAllBytes();
+        BackupInspector inspector = new BackupInspector(world.parts());
+        Supplier<Backup.Status> inspected = () -> {
+            world.time.pass(60_000);
+            inspector.run();
+            return world.catalogue().backups().get("1").status();
+        };
+        assertThat(inspected.get()).isEqualTo(Backup.Status.AVAILABLE);
+
+        world.store.delete(lost);
+        assertThat(inspected.get()).isEqualTo(Backup.Status.DAMAGED);
+
+        world.store.put(lost, content);
+        assertThat(inspected.get()).isEqualTo(Backup.Status.AVAILABLE);
     }
 
     /** Other pools consider a pool lost after ten minutes without a new state. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.archiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.RecoveryWindow;
@@ -74,6 +75,20 @@ class LostPoolTakeoverTest {
         new LostPoolTakeover(young.parts()).run();
 
         assertThat(find(young, "orders$DeletedTableBackup").atMillis()).isEqualTo(30 * 60_000);
+    }
+
+    @Test
+    void shouldNotWaitForAPoolThatHasRecordedItsEndUnlessItRanAgain() {
+        time.pass(100_000);
+        live(old);
+        PoolFiles files = old.parts().location().files();
+        files.recordEnd(time.nowMillis());
+        assertThat(OtherPool.read(files).heartbeatTimeoutMillis()).isZero();
+
+        time.pass(60_000);
+        live(old);
+
+        assertThat(OtherPool.read(files).heartbeatTimeoutMillis()).isPositive();
     }
 
     @Test

@@ -144,6 +144,29 @@ class BulkPutFaultsTest {
     }
 
     @Test
+    void shouldNotUndoClientWritesWhenItRetriesAfterLostRepliesAndASplit() {
+        server.createTable("once");
+        server.upload("once/a", records("a", 200));
+        CompletableFuture<Reply> lost = new CompletableFuture<>();
+        server.interceptor = write -> write.get().thenCompose(reply -> lost);
+        String job = server.start(request("once"));
+        await().atMost(BulkPutServer.PATIENCE).until(() -> !server.scan("once", null).isEmpty());
+        loseLeadership();
+        List<JsonObject> written = server.scan("once", null);
+        written.forEach(item -> server.succeed(
+                "DeleteItem", JsonObject.of("TableName", "once", "Key", item).encode()));
+        server.pool().split(0, 0x1000).run();
+        server.interceptor = Supplier::get;
+
+        server.leads = true;
+
+        assertThat(hurry(job).getInteger("ProcessedItemCount")).isEqualTo(200);
+        assertThat(server.scan("once", null)).hasSize(200 - written.size()).doesNotContainAnyElementsOf(written);
+        assertThat(server.run(request("once")).getString("BulkOperationStatus")).isEqualTo("COMPLETED");
+        assertThat(server.scan("once", null)).as("another job writes the same records").hasSize(200);
+    }
+
+    @Test
     void shouldNotResumeInAModifiedObject() {
         server.createTable("modified");
         String job = startSlowJob("modified");

@@ -63,8 +63,9 @@ class LiveMigrationTest {
     }
 
     private static String migration(String table, MigrationNode from, String secret, String members) {
-        return "{'source': {'tableName': '%s', 'region': 'local', 'endpoint': '%s', 'credentialsSecretName': '%s'}%s}"
-                .formatted(table, from.endpoint(), secret, members.isEmpty() ? "" : ", " + members);
+        return "{'source': {'tableName': '%s', 'region': 'local', 'endpoint': '%s', 'credentialsSecretName': '%s'},"
+                .formatted(table, from.endpoint(), secret)
+ + " 'quietPeriodSeconds': 1" + (members.isEmpty() ? "" : ", " + members) + "}";
     }
 
     private static void migrate(String table, String members) {
@@ -102,6 +103,7 @@ class LiveMigrationTest {
                 LiveMigrationTest::loadsAndRepairsAnExportThatIsOlderThanTheStream,
                 LiveMigrationTest::replicatesBackRollsBackAndCutsOverAgain,
                 LiveMigrationTest::reportsOnlyForeignWritesDuringReverseReplication,
+                LiveMigrationTest::restoresWhatDelayedReverseWritesReplacedBeforeItRollsBack,
                 LiveMigrationTest::doesNotRollBackToADeletedSource,
                 LiveMigrationTest::reportsUnsuitableSources);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -244,8 +246,28 @@ class LiveMigrationTest {
         source.put("locks", "item0", -1);
 
         JsonObject status = awaitProblem("locks", "SourceWrittenAfterCutover");
-        assertThat(status.getJsonObject("problem").getString("message")).contains("writes found: 1)");
+        assertThat(status.getJsonObject("problem").getString("message")).contains("writes found: 1)", "{\"id\":{\"S\":\"item0\"}}");
         assertThat(status.getLong("reverseLagSeconds")).isNotNull();
+    }
+
+    private static void restoresWhatDelayedReverseWritesReplacedBeforeItRollsBack() {
+        createSource("delayed", IMAGES, 3);
+        migrate("delayed", "'primary': 'Target', 'reverseReplication': true");
+        awaitPhase("delayed", "CutOver");
+        target.put("delayed", "item0", 8);
+        target.delete("delayed", "item1");
+        awaitEqual("delayed");
+        Map<String, JsonObject> written = target.items("delayed");
+
+        // To the source, an earlier request of reverse replication that arrives now is like any other write.
+        source.put("delayed", "item0", 7);
+        source.put("delayed", "item1", 7);
+        source.put("delayed", "foreign", 1);
+        migrate("delayed", "'primary': 'Source', 'reverseReplication': true");
+
+        awaitStatus("delayed", status -> !List.of("CutOver", "RollingBack").contains(status.getString("phase")));
+        assertThat(source.items("delayed")).containsAllEntriesOf(written).containsOnlyKeys("item0", "item2", "foreign");
+        awaitEqual("delayed");
     }
 
     private static void doesNotRollBackToADeletedSource() {

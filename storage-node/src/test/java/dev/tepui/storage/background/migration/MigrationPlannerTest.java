@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class MigrationPlannerTest {
     private static final long NOW = 1_000_000;
-    private static final long REQUESTED = NOW - 10_000;
+    private static final long REQUESTED = NOW - 20_000;
     private static final StreamStatus DRAINED = new StreamStatus(NOW - 1_800, NOW - 3_000, NOW);
     private static final RunnerState COPIED =
             RunnerState.START.withCopy(new RunnerState.Copy(null, List.of(new Segment(null, 5, true))));
@@ -24,7 +24,7 @@ class MigrationPlannerTest {
 
     private static Migration migration(Primary primary, String token) {
         var source = new MigrationSpec.Source("orders", "eu-west-1", null, null, null);
-        var spec = new MigrationSpec(source, MigrationSpec.Copy.DEFAULT, token, true, primary);
+        var spec = new MigrationSpec(source, MigrationSpec.Copy.DEFAULT, token, true, primary, 0);
         return Migration.of(spec, Migration.Stage.INBOUND, 8, 0);
     }
 
@@ -116,17 +116,28 @@ class MigrationPlannerTest {
     }
 
     @Test
-    void shouldReadTheStreamToItsEndAfterTheRequest() {
-        Facts justRequested =
-                new Facts(migration(Primary.TARGET, null), VERIFIED, reported(0, null), DRAINED, NOW - 100, NOW);
+    void shouldReadTheStreamUntilTheQuietPeriodAfterTheRequestHasEnded() {
+        long requested = DRAINED.caughtUpMillis() - 10_000;
 
-        assertThat(MigrationPlanner.decide(justRequested).step()).isEqualTo(Step.NONE);
+        assertThat(List.of(requested + 1, requested))
+                .extracting(millis -> MigrationPlanner.decide(new Facts(
+                                migration(Primary.TARGET, null), VERIFIED, reported(0, null), DRAINED, millis, NOW))
+                        .step())
+                .containsExactly(Step.NONE, Step.CUT_OVER);
+    }
+
+    @Test
+    void shouldCountTheItemsThatAVerificationHasCompared() {
+        var progress = new RunnerState.Verification(null, List.of(new Segment(null, 70, false)), Segment.START, 2);
+
+        assertThat(cutover(COPIED.withVerification(progress), DRAINED).message())
+                .endsWith("Items compared: 70. Differences repaired: 2.");
     }
 
     @Test
     void shouldReportAForeignWriteAsOngoingForFiveMinutes() {
-        Migration open = migration(Primary.TARGET, null).cutOver(new Migration.Cutover(3, 1));
-        RunnerState written = VERIFIED.withStream(null, 1);
+        Migration open = migration(Primary.TARGET, null).cutOver(new Migration.Cutover(3, 1, 0));
+        RunnerState written = VERIFIED.withUnapplied(1, List.of());
 
         assertThat(List.of(
                         new Facts(open, VERIFIED, reported(NOW - 3_000, null), DRAINED, 0, NOW),

@@ -18,12 +18,22 @@ class RunnerStateCodecTest {
                 true,
                 false,
                 new RunnerState.Verification("t", List.of(halfway), Segment.START, 4),
-                5);
+                new RunnerState.Unapplied(5, List.of()));
 
         Bytes stored = RunnerStateCodec.encode(state);
 
         assertThat(HexFormat.of().formatHex(stored.array()))
                 .isEqualTo("010101690101070101016502010109ac020000020101000101017401010109ac02000000000405");
+        assertThat(RunnerStateCodec.decode(stored)).isEqualTo(state);
+    }
+
+    @Test
+    void shouldStoreTheKeysOfUnappliedWritesInVersion2() {
+        RunnerState state = RunnerState.START.withUnapplied(3, List.of("a", "b", "a"));
+
+        Bytes stored = RunnerStateCodec.encode(state);
+
+        assertThat(HexFormat.of().formatHex(stored.array())).isEqualTo("02000000010000030201610162");
         assertThat(RunnerStateCodec.decode(stored)).isEqualTo(state);
     }
 

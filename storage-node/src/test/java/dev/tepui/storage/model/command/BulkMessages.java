@@ -39,7 +39,9 @@ final class BulkMessages {
 
         ItemWrite write = new ItemWrite(Machines.key(7, 0x1000, 1), null, ItemWrite.Returns.NOTHING, null);
         Command.PutItem put = new Command.PutItem(write.withRules(ItemRules.SERVICE), Machines.item(1));
-        all.put("request-bulk-put-items", request(new Command.BulkPutItems(List.of(put, put), List.of())));
+        all.put("request-bulk-put-items", request(new Command.BulkPutItems(List.of(put, put), List.of(), null)));
+        Command.BulkOrigin origin = new Command.BulkOrigin("j1", 300, 5, List.of(7L, 1L << 40));
+        all.put("request-bulk-put-items-once", request(new Command.BulkPutItems(List.of(put, put), List.of(), origin)));
         SortedMap<Integer, Reply> failures = new TreeMap<>(Map.of(300, new Reply.ConditionFailed(Machines.item(2))));
         all.put("reply-bulk-written", new Reply.BulkWritten(400, failures, 1L << 33, List.of(1024L, 0L)));
     }

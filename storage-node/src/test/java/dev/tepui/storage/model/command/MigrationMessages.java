@@ -27,14 +27,14 @@ final class MigrationMessages {
                 new MigrationSpec.Copy(1L << 33, 8, new MigrationSpec.Export("a-bucket", "a-key")),
                 "v1",
                 true,
-                MigrationSpec.Primary.TARGET);
+                MigrationSpec.Primary.TARGET, 0);
         Migration migration = new Migration(
                 spec,
                 Migration.Stage.ROLLING_BACK,
                 1L << 40,
                 9,
                 2,
-                new Migration.Cutover(5, MILLIS),
+                new Migration.Cutover(5, MILLIS, 0),
                 true,
                 false,
                 true);
@@ -74,6 +74,14 @@ final class MigrationMessages {
                 "reply-migrating-table-is",
                 new Reply.TableIs(
                         new Table(7, "an-id", PLAIN, Table.Status.ACTIVE, "a-resource", MILLIS).withStored(migration)));
+        MigrationSpec quiet = new MigrationSpec(spec.source(), spec.copy(), null, true, spec.primary(), 300);
+        Migration marking =
+                Migration.of(quiet, Migration.Stage.INBOUND, 9, 2).cutOver(new Migration.Cutover(5, MILLIS, 300));
+        all.put(
+                "reply-marking-table-is",
+                new Reply.TableIs(
+                        new Table(7, "an-id", PLAIN, Table.Status.ACTIVE, "a-resource", MILLIS).withStored(marking)));
+        all.put("read-get-marked-items", new Read.GetMarkedItems(7, bytes(0, 1, 2), bytes(0, 2)));
         all.put("read-get-migration-checkpoint", new Read.GetMigrationCheckpoint(7, true));
         all.put("read-get-migration-state", new Read.GetMigrationState(7, "migration 5"));
         all.put("read-reply-migration-checkpoint-is", new ReadReply.MigrationCheckpointIs(MigrationCheckpoint.NONE));

@@ -88,7 +88,7 @@ class FenceAdminTest {
         assertThat(json(admin.check(first)).getString("id"))
                 .isEqualTo(pool.current().get("orders").id());
         await(pool.raise(Fence.of("a request", 2)));
-        assertThatThrownBy(() -> await(admin.check(first))).hasCauseInstanceOf(Groups.UnavailableException.class);
+        assertThat(await(admin.check(first)).status()).isEqualTo(409);
     }
 
     @Test

@@ -101,7 +101,7 @@ final class MigratingPool {
     static MigrationChange migration(Primary primary, boolean reverseReplication) {
         MigrationSpec.Source source = new MigrationSpec.Source("source", "eu-west-1", null, null, null);
         return new MigrationChange(
-                new MigrationSpec(source, MigrationSpec.Copy.DEFAULT, null, reverseReplication, primary));
+                new MigrationSpec(source, MigrationSpec.Copy.DEFAULT, null, reverseReplication, primary, 0));
     }
 
     static Item item(String key, String value) {

@@ -214,7 +214,7 @@ class MigrationLifeCycleTest {
     void shouldRejectChangesThatWouldLoseWrites() {
         cutOver(false);
         MigrationSpec.Source other = new MigrationSpec.Source("other", "eu-west-1", null, null, null);
-        MigrationSpec ofOther = new MigrationSpec(other, MigrationSpec.Copy.DEFAULT, null, false, Primary.TARGET);
+        MigrationSpec ofOther = new MigrationSpec(other, MigrationSpec.Copy.DEFAULT, null, false, Primary.TARGET, 0);
 
         assertRejected(pool.declare(migration(Primary.SOURCE, false)), "A rollback needs reverseReplication");
         assertRejected(pool.declare(migration(Primary.SOURCE, true)), "cannot be enabled after the cutover");
@@ -340,7 +340,7 @@ class MigrationLifeCycleTest {
         pool.start(Primary.TARGET, false);
         Table table = pool.table();
         long version = table.consumers().version() + 1;
-        Migration lost = table.migration().cutOver(new Migration.Cutover(version, NOW_MILLIS));
+        Migration lost = table.migration().cutOver(new Migration.Cutover(version, NOW_MILLIS, 0));
         pool.apply(0, Command.gated(new Command.CaptureTable(table.number(), version, List.of(), null), lost));
 
         recover();

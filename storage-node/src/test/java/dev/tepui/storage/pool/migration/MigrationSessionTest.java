@@ -26,6 +26,7 @@ import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
@@ -112,6 +113,54 @@ class MigrationSessionTest {
         assertThatThrownBy(() -> pool.write(session, put("a", "late", 1))).isInstanceOf(MigrationFencedException.class);
         assertThat(pool.items()).isEqualTo(Map.of("a", "client"));
         assertThat(pool.table().migration().phase(MigrationProgress.NONE)).isEqualTo(MigrationProgress.Phase.CUT_OVER);
+    }
+
+    @Test
+    void shouldApplyLateChangesOnlyToItemsThatClientsHaveNotWrittenSinceTheCutover() {
+        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.WRITE_TRACKING));
+        MigrationSession former = pool.start(Primary.TARGET, true);
+        MigrationSession session = pool.claim();
+        pool.write(session, put("same", "copied", 1), put("untouched", "copied", 2));
+        pool.await(session.cutOver(NOW_MILLIS));
+        pool.put("same", "copied");
+        pool.put("new", "client");
+
+        pool.write(pool.claim(), put("same", "late", 1), put("new", "late", 2), put("untouched", "late", 3));
+
+        assertThatThrownBy(() -> pool.write(former, put("x", "stale", 9))).isInstanceOf(MigrationFencedException.class);
+        assertThat(pool.items()).isEqualTo(Map.of("same", "copied", "new", "client", "untouched", "late"));
+        assertThat(writtenKeys(session)).containsExactlyInAnyOrder("same", "new");
+    }
+
+    @Test
+    void shouldForgetWhatClientsWroteBeforeARollback() {
+        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.WRITE_TRACKING));
+        MigrationSession first = pool.start(Primary.TARGET, true);
+        pool.await(first.cutOver(NOW_MILLIS));
+        pool.put("a", "client");
+        pool.put("b", "client");
+        pool.declare(MigratingPool.migration(Primary.SOURCE, true));
+        pool.deliverReverse();
+        pool.await(first.finishRollback());
+        MigrationSession second = pool.start(Primary.TARGET, true);
+        pool.write(second, put("a", "followed", 1));
+        pool.await(second.cutOver(NOW_MILLIS));
+
+        pool.write(second, put("b", "late", 2));
+
+        assertThat(pool.items()).isEqualTo(Map.of("a", "followed", "b", "late"));
+        assertThat(writtenKeys(second)).isEmpty();
+    }
+
+    private List<String> writtenKeys(MigrationSession session) {
+        List<String> keys = new ArrayList<>();
+        Bytes next = null;
+        do {
+            MigrationSession.Page page = pool.await(session.writtenKeys(next));
+            page.items().forEach(key -> keys.add(((AttributeValue.S) key.get("pk")).value()));
+            next = page.next();
+        } while (next != null);
+        return keys;
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class CreateTable implements Operation {
         TableDefinition definition = TableDefinitionJson.definition(call.request());
         description.encryption().check(call.request(), "SSESpecification");
         checkWarmThroughput(definition);
-        String problem = PolicyJson.problem(definition.options().policies(), poolVersion.get());
+        String problem = PolicyJson.problem(definition.options().policies(), poolVersion.get(), provisioning.enforcesPolicies());
         if (problem != null) {
             throw ApiError.validation(problem);
         }
@@ -38,6 +38,7 @@ public final class CreateTable implements Operation {
                 .create(definition, call.body(), call.attempt("create"))
                 .thenApply(table -> {
                     call.table(table.name());
+                    description.encryption().record(table, call.request(), "SSESpecification");
                     return out -> {
                         out.beginObject().name("TableDescription");
                         // DynamoDB reports CREATING here even if the table is ready, and clients poll DescribeTable.

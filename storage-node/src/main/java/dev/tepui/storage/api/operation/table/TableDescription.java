@@ -158,7 +158,7 @@ public final class TableDescription {
         if (restoreOrNull != null) {
             restoreOrNull.write(out);
         }
-        encryption.write(out);
+        encryption.write(out, table);
         if (definition.options().tableClass() != null) {
             out.name("TableClassSummary")
                     .beginObject()

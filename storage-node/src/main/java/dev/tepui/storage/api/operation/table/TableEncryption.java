@@ -1,14 +1,32 @@
 package dev.tepui.storage.api.operation.table;
 
+import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.shape.Structure;
+import java.util.Objects;
 
 /**
  * Encryption at rest as clients see it. It is a pool-wide setting. In an encrypted pool, every table is encrypted with
  * its own key, which the pool's key protects, and is described as encrypted. In other pools, no table can be encrypted.
+ *
+ * @param simulation null unless the server accepts and describes any settings without encrypting
  */
-public record TableEncryption(String region, boolean isOn) {
+public record TableEncryption(String region, boolean isOn, Simulation simulation) {
+    /** Remembers the key that each table has requested. */
+    public interface Simulation {
+        /** Returns null if the table has requested none. */
+        String keyOf(Table table);
+
+        /** Replaces or removes a table's key. */
+        void set(Table table, String keyOrNull);
+    }
+
+    /** Creates the settings of a pool. */
+    public TableEncryption(String region, boolean isOn) {
+        this(region, isOn, null);
+    }
+
     private static final String ALIAS = "alias/tepui";
 
     /** The alias of DynamoDB's AWS managed key, which manifests written for AWS use. */
@@ -24,7 +42,7 @@ public record TableEncryption(String region, boolean isOn) {
         if (wanted == null || !wanted.isTrue("Enabled")) {
             return;
         }
-        if (!isOn) {
+        if (!isOn && simulation == null) {
             throw ApiError.invalidParameter(parameter + " cannot be enabled, because this pool does not encrypt its"
                     + " files: spec.encryption of its StoragePool is not set");
         }
@@ -32,9 +50,18 @@ public record TableEncryption(String region, boolean isOn) {
             throw ApiError.invalidParameter("SSEType must be KMS");
         }
         String key = wanted.string("KMSMasterKeyId");
-        if (key != null && !isKeyOfThePool(key)) {
+        if (key != null && simulation == null && !isKeyOfThePool(key)) {
             throw ApiError.invalidParameter(
                     "KMSMasterKeyId must be " + ALIAS + " or absent: the pool's key protects all tables");
+        }
+    }
+
+    /** Notes the settings of a request that {@link #check} has accepted and that has succeeded. */
+    public void record(Table table, Structure request, String parameter) {
+        Structure wanted = request.structure(parameter);
+        if (simulation != null && wanted != null) {
+            String key = Objects.requireNonNullElse(wanted.string("KMSMasterKeyId"), ALIAS_OF_THE_SERVICE);
+            simulation.set(table, wanted.isTrue("Enabled") ? key : null);
         }
     }
 
@@ -52,14 +79,23 @@ public record TableEncryption(String region, boolean isOn) {
         return "arn:aws:kms:" + region + ":000000000000:" + ALIAS;
     }
 
-    /** Writes the member SSEDescription, if the pool is encrypted. */
-    void write(JsonOutput out) {
-        if (isOn) {
+    private String describedKey(Table table) {
+        String key = simulation == null ? null : simulation.keyOf(table);
+        if (key == null || key.startsWith("arn:")) {
+            return isOn ? arn() : key;
+        }
+        return "arn:aws:kms:" + region + ":000000000000:" + (key.startsWith("alias/") ? "" : "key/") + key;
+    }
+
+    /** Writes the member SSEDescription, if the table counts as encrypted. */
+    void write(JsonOutput out, Table table) {
+        String key = describedKey(table);
+        if (key != null) {
             out.name("SSEDescription")
                     .beginObject()
                     .member("Status", "ENABLED")
                     .member("SSEType", "KMS")
-                    .member("KMSMasterKeyArn", arn())
+                    .member("KMSMasterKeyArn", key)
                     .endObject();
         }
     }

@@ -57,7 +57,10 @@ public final class UpdateTable implements Operation {
             AttributeRedefinition.check(table.definition(), wanted);
             return provisioning
                     .update(table, change, call.attempt("change"))
-                    .thenCompose(changed -> respond(table, changed, isAsynchronous(change) ? "UPDATING" : "ACTIVE"));
+                    .thenCompose(changed -> {
+                        description.encryption().record(changed, call.request(), "SSESpecification");
+                        return respond(table, changed, isAsynchronous(change) ? "UPDATING" : "ACTIVE");
+                    });
         });
     }
 

@@ -31,6 +31,12 @@ public interface StreamFollower extends AutoCloseable {
     Batch poll(long waitMillis) throws InterruptedException;
 
     /**
+     * Announces that the caller waits for the changes before a time. The follower polls at its full rate until it has
+     * them, and its batches reach that time only after the shards have been listed since.
+     */
+    void await(long epochMillis);
+
+    /**
      * Returns the position after all batches so far. Store it only after they have been applied. Its size is
      * proportional to the number of shards of the last day, at about 30 bytes each.
      */

@@ -22,6 +22,7 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
             case Command.BeginBackup begin -> begin(begin, step);
             case Command.FinishBackup finish -> finish(finish, step);
             case Command.KeepBackups keep -> keep(keep, step);
+            case Command.MarkBackup mark -> mark(mark, step);
             case Command.RemoveBackup remove -> remove(remove, step);
             case Command.RestartBackups restart -> restart(restart, step);
             case Command.BeginJob begin -> jobs.begin(begin, step);
@@ -82,7 +83,7 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
         if (backup == null) {
             return notFound(finish.id());
         }
-        if (backup.status() == Backup.Status.AVAILABLE) {
+        if (backup.status() != Backup.Status.CREATING) {
             return new Reply.BackupIs(backup);
         }
         Backup available = backup.available(finish.atMillis(), finish.items(), finish.bytes(), finish.ends());
@@ -90,6 +91,17 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
         records.save(step.writes(), available);
         incrementVersion(step);
         return new Reply.BackupIs(available);
+    }
+
+    private Reply mark(Command.MarkBackup mark, ApplyContext step) {
+        Backup backup = records.backup(step.before(), mark.id());
+        if (backup == null || backup.status() == Backup.Status.CREATING) {
+            return notFound(mark.id());
+        }
+        Backup marked = backup.marked(mark.isDamaged());
+        records.save(step.writes(), marked);
+        incrementVersion(step);
+        return new Reply.BackupIs(marked);
     }
 
     private Reply keep(Command.KeepBackups keep, ApplyContext step) {

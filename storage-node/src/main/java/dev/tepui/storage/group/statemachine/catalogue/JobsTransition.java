@@ -75,7 +75,7 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
             return BackupsTransition.notFound(id);
         }
         boolean free =
-                backup.status() == Backup.Status.AVAILABLE && records.note(step.before(), Entries.READERS, id) == null;
+                backup.status() != Backup.Status.CREATING && records.note(step.before(), Entries.READERS, id) == null;
         return free ? null : BackupsTransition.inUse(id);
     }
 

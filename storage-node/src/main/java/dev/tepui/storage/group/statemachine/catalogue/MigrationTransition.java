@@ -61,7 +61,8 @@ public record MigrationTransition(CatalogueRecords records) {
         boolean isChecked = isCurrent && stage == Stage.CHECKING && !migration.recovering();
         return switch (advance.action()) {
             case CLAIM -> migration.isRunnable() ? table.withMigration(migration.claimed()) : null;
-            case CUT_OVER -> isRunner ? cutOver(table, advance.nowMillis()) : null;
+            case CUT_OVER -> isRunner ? cutOver(table, advance.nowMillis(), 0) : null;
+            case CUT_OVER_WITH_MARKS -> isRunner ? cutOver(table, advance.nowMillis(), migration.epoch()) : null;
             case FINISH_ROLLBACK ->
                 isRunner && isCurrent && stage == Stage.ROLLING_BACK
                         ? table.withMigration(migration.in(Stage.INBOUND))
@@ -76,12 +77,12 @@ public record MigrationTransition(CatalogueRecords records) {
         };
     }
 
-    private static Table cutOver(Table table, long nowMillis) {
+    private static Table cutOver(Table table, long nowMillis, long epoch) {
         Migration migration = table.migration();
         if (migration.spec().primary() != MigrationSpec.Primary.TARGET) {
             return null;
         }
-        Migration.Cutover cutover = new Migration.Cutover(table.consumers().version() + 1, nowMillis);
+        Migration.Cutover cutover = new Migration.Cutover(table.consumers().version() + 1, nowMillis, epoch);
         return migration.stage() == Stage.OPEN ? table : table.withMigration(migration.cutOver(cutover));
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.statemachine.item;
 
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
 import dev.tepui.storage.group.statemachine.state.Overlay;
+import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
@@ -47,24 +48,43 @@ public final class BulkPutTransition {
         indexBytes = new long[indexes.size()];
     }
 
-    /** Applies the puts in order, calling {@code write} for each. */
+    /** Applies the puts in order, calling {@code write} for each that the group has not written before. */
     public static Reply apply(
-            Command.BulkPutItems command, ApplyContext step, BiFunction<Command.OfItem, ApplyContext, Reply> write) {
+            int group,
+            Command.BulkPutItems command,
+            ApplyContext step,
+            BiFunction<Command.OfItem, ApplyContext, Reply> write) {
+        int table = command.puts().getFirst().write().key().table();
+        Command.BulkOrigin origin = command.origin();
+        if (origin != null && !TableStatistics.of(step.before(), group, table).isOpen()) {
+            return new Reply.NoSuchTable();
+        }
+        WrittenRecords written = origin == null ? null : new WrittenRecords(group, table, origin, step);
         BulkPutTransition totals = new BulkPutTransition(command);
         Overlay now = new Overlay(step.before());
         int applied = 0;
         for (; applied < command.puts().size() && totals.oldBytes < OLD_ITEMS_MAX_BYTES; applied++) {
             Command.PutItem put = command.puts().get(applied);
+            if (written != null && written.contains(origin.positions().get(applied))) {
+                totals.countRepeated(put);
+                continue;
+            }
             ApplyContext one = new ApplyContext(
                     new Position(step.index(), applied), step.atMillis(), step.cause(), now, new WriteBatch());
             Reply reply = write.apply(totals.returningOldItem(put), one);
             if (reply instanceof Reply.NoSuchTable) {
                 return reply;
             }
+            if (written != null && reply instanceof Reply.Written) {
+                written.add(origin.positions().get(applied));
+            }
             now.add(one.writes());
             totals.count(applied, put, reply);
         }
         step.writes().addAll(now.toBatch());
+        if (written != null) {
+            written.save(step);
+        }
         return new Reply.BulkWritten(
                 applied,
                 totals.failures,
@@ -99,6 +119,12 @@ public final class BulkPutTransition {
                 failures.put(index, new Reply.ConditionFailed(null));
             }
         }
+    }
+
+    /** The first reply was lost with its usage, so the record counts as a new item. */
+    private void countRepeated(Command.PutItem put) {
+        tableBytes += Math.max(ItemCodec.sizeBytes(put.item().array()), ItemSize.WRITE_UNIT_BYTES);
+        countIndexes(null, put.item());
     }
 
     private void countIndexes(Bytes oldOrNull, Bytes written) {

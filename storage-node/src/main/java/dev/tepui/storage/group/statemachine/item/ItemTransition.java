@@ -152,6 +152,9 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         if (statistics.stamping() != null && written != null && step.cause() != Cause.REPLICATION) {
             assignTimestamp(step, statistics, write.key(), item.exists(), isRecorded);
         }
+        if (statistics.gate() != null && written != null && step.cause() != Cause.MIGRATION) {
+            MigratedItemsTransition.mark(statistics.gate(), write.key(), writes);
+        }
         expiries.record(step, statistics.expiresBy(), write.key(), old, item);
         saveStatistics(
                 write.key(),
@@ -268,6 +271,7 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
                             StoreLayout.itemCollectionsFrom(shard.group(), drop.table(), 0),
                             StoreLayout.statistics(shard.group(), drop.table() + 1));
         }
+        WrittenRecords.drop(shard.group(), drop.table(), step);
         changes.drop(step, drop.table());
         expiries.drop(step, drop.table());
         return new Reply.Done();

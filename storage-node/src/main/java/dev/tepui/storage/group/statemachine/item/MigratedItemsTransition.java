@@ -24,6 +24,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.migration.MigrationVersion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -35,6 +36,11 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
 
     /** The size of the replaced items at which an entry ends early, because they are copied into change records. */
     private static final int OLD_ITEMS_MAX_BYTES = 4 << 20;
+
+    /** The reader fetches the items of a page at once, and their sizes are unknown. */
+    private static final int MARKED_PER_PAGE = 100;
+
+    private static final int SCANNED_PER_PAGE = 20_000;
 
     private static final Bytes NO_KEY = new Bytes(new byte[0]);
 
@@ -78,7 +84,7 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
             return new Reply.NoSuchTable();
         }
         MigrationGate gate = statistics.gate();
-        if (gate == null || gate.writer() != MigrationGate.Writer.MIGRATION || gate.epoch() != command.epoch()) {
+        if (gate == null || !gate.admits(command.epoch())) {
             return new Reply.Rejected(
                     Reply.Rejected.Kind.RESOURCE_IN_USE,
                     "The table accepts no migration writes of epoch " + command.epoch());
@@ -96,7 +102,7 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
             }
             ApplyContext one = new ApplyContext(
                     new Position(step.index(), taken), step.atMillis(), Cause.MIGRATION, now, new WriteBatch());
-            if (tryAdvanceVersion(gate, item, one)) {
+            if (tryAdvanceVersion(gate, command.epoch(), item, one)) {
                 ItemVersion written =
                         ItemVersion.of(item.item() == null ? null : item.item().array());
                 if (items.replace(key, written, command.indexes(), one) instanceof Reply.Written done) {
@@ -110,15 +116,52 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
         return new Reply.Replicated(waiting, taken, 0);
     }
 
-    private static boolean tryAdvanceVersion(MigrationGate gate, Command.MigratedItem item, ApplyContext step) {
+    private static boolean tryAdvanceVersion(MigrationGate gate, long epoch, Command.MigratedItem item, ApplyContext step) {
         byte[] key = StoreLayout.item(gate.versionsNumber(), item.hash(), item.key());
-        byte[] stored = step.before().get(Family.ITEMS, key);
-        MigrationVersion version = new MigrationVersion(gate.epoch(), item.sequence());
-        boolean wins = version.replaces(stored == null ? null : MigrationCodec.decodeVersion(stored));
+        byte[] value = step.before().get(Family.ITEMS, key);
+        MigrationVersion stored = value == null ? null : MigrationCodec.decodeVersion(value);
+        MigrationVersion version = new MigrationVersion(epoch, item.sequence());
+        boolean wins = version.replaces(stored) && !(gate.marksWrites() && gate.mark().equals(stored));
         if (wins && item.sequence() != MigrationVersion.UNORDERED) {
             step.writes().put(Family.ITEMS, key, MigrationCodec.encode(version));
         }
         return wins;
+    }
+
+    /** Records that a client or the time to live has written an item, if the gate requires it. */
+    static void mark(MigrationGate gate, ItemKey key, WriteBatch writes) {
+        if (gate.marksWrites()) {
+            writes.put(
+                    Family.ITEMS,
+                    StoreLayout.item(gate.versionsNumber(), key.hash(), key.key()),
+                    MigrationCodec.encode(gate.mark()));
+        }
+    }
+
+    /** Lists the positions of marked items from an unchanging view. The group must own the first position. */
+    public ReadReply marked(Read.GetMarkedItems read, ReadView view) {
+        MigrationGate gate = TableStatistics.of(view, shard.group(), read.table()).gate();
+        if (gate == null) {
+            return new ReadReply.NoSuchTable();
+        }
+        List<Bytes> marked = new ArrayList<>();
+        try (Cursor cursor = view.scan(
+                Family.ITEMS,
+                StoreLayout.itemAt(gate.versionsNumber(), read.from()),
+                StoreLayout.itemsFrom(gate.versionsNumber(), shard.lastHash() + 1),
+                true)) {
+            for (int scanned = 1; cursor.next(); scanned++) {
+                byte[] key = cursor.key();
+                Bytes position = new Bytes(Arrays.copyOfRange(key, StoreLayout.TABLE_BYTES, key.length));
+                if (gate.mark().equals(MigrationCodec.decodeVersion(cursor.value()))) {
+                    marked.add(position);
+                }
+                if (marked.size() == MARKED_PER_PAGE || scanned == SCANNED_PER_PAGE) {
+                    return new ReadReply.Page(marked, position, 0);
+                }
+            }
+        }
+        return new ReadReply.Page(marked, null, 0);
     }
 
     /** Serves a read from an unchanging view. */

@@ -73,7 +73,7 @@ class TableEncryptionTest {
 
     private static String described(TableEncryption encryption) {
         JsonText out = new JsonText().beginObject();
-        encryption.write(out);
+        encryption.write(out, null);
         return new String(out.endObject().toBytes(), StandardCharsets.UTF_8);
     }
 }

@@ -57,6 +57,7 @@ final class PollingFollower implements StreamFollower {
     private int busyInFlight;
     private RuntimeException fatal;
     private long coveredMillis;
+    private long awaitedMillis;
 
     /** The pass in progress, or null. */
     private ShardListing listing;
@@ -109,6 +110,11 @@ final class PollingFollower implements StreamFollower {
             fatal = failure;
             throw failure;
         }
+    }
+
+    @Override
+    public void await(long epochMillis) {
+        awaitedMillis = epochMillis;
     }
 
     private void checkUsable() {
@@ -180,7 +186,7 @@ final class PollingFollower implements StreamFollower {
     }
 
     private void acceptRecords(ShardCursor cursor, RecordPage page) {
-        cursor.accept(page, now(), changes);
+        cursor.accept(page, now(), awaitedMillis, changes);
         if (cursor.shard().isFinished()) {
             finish(cursor.shard());
         } else {
@@ -241,6 +247,9 @@ final class PollingFollower implements StreamFollower {
     private long listingDueMillis() {
         boolean isUrgent = listing != null || !isSettled() || lastNotFoundMillis >= listedMillis;
         long interval = isUrgent ? ShardListing.PAGE_INTERVAL_MILLIS : LISTING_INTERVAL_MILLIS;
+        if (listedMillis < awaitedMillis) {
+            interval = Math.clamp(awaitedMillis - lastPageMillis, ShardListing.PAGE_INTERVAL_MILLIS, interval);
+        }
         return lastPageMillis + Math.max(interval, listingBackoffMillis);
     }
 
@@ -307,9 +316,10 @@ final class PollingFollower implements StreamFollower {
 
     private Batch takeBatch() {
         long now = now();
-        long caughtUp = isSettled() && !hasWaitingShards && !cursors.isEmpty() ? now : 0;
+        long latest = listedMillis < awaitedMillis ? Math.min(now, awaitedMillis - 1) : now;
+        long caughtUp = isSettled() && !hasWaitingShards && !cursors.isEmpty() ? latest : 0;
         // A shard that was created shortly before the last listing may be missing from it.
-        long listed = isSettled() ? now : listedMillis - SETTLE_MILLIS;
+        long listed = isSettled() ? latest : listedMillis - SETTLE_MILLIS;
         long progress = isComplete && !cursors.isEmpty() ? listed : 0;
         for (ShardCursor cursor : cursors.values()) {
             caughtUp = Math.min(caughtUp, cursor.tipMillis());

@@ -18,6 +18,11 @@ import java.util.List;
  */
 final class ShardCursor {
     private static final long POLL_INTERVAL_MILLIS = 200;
+    /** AWS charges for every request, so a shard without changes is polled less often. */
+    private static final long IDLE_INTERVAL_MILLIS = 1_000;
+
+    private static final int EMPTY_PAGES_WHEN_IDLE = 25;
+    private static final long RECORD_TIME_PRECISION_MILLIS = 1_000;
     private static final long CLOSED_INTERVAL_MILLIS = 50;
     private static final int EMPTY_PAGES_AT_TIP = 3;
     private static final long MILLIS_PER_EMPTY_PAGE = Duration.ofMinutes(2).toMillis();
@@ -102,15 +107,21 @@ final class ShardCursor {
         return isBusy ? BUSY_LIMIT : QUIET_LIMIT;
     }
 
-    /** Advances past a page, and appends the changes that the copy may lack. */
-    void accept(RecordPage page, long nowMillis, List<SourceChange> changes) {
+    /**
+     * Advances past a page, and appends the changes that the copy may lack.
+     *
+     * @param awaitedMillis the shard is not idle until it has been read to this time
+     */
+    void accept(RecordPage page, long nowMillis, long awaitedMillis, List<SourceChange> changes) {
         boolean isFull = page.changes().size() >= limit() || page.sizeBytes() >= FULL_PAGE_BYTES;
         retries.succeed();
         notFoundMillis = 0;
         skipsTrimmed = false;
         iterator = page.nextIterator();
         isBusy = isFull || page.changes().size() >= QUIET_LIMIT;
-        dueMillis = isFull ? nowMillis : requestMillis + (isClosed ? CLOSED_INTERVAL_MILLIS : POLL_INTERVAL_MILLIS);
+        boolean isIdle = page.changes().isEmpty() && emptyPages >= EMPTY_PAGES_WHEN_IDLE && tipMillis > awaitedMillis;
+        long interval = isClosed ? CLOSED_INTERVAL_MILLIS : isIdle ? IDLE_INTERVAL_MILLIS : POLL_INTERVAL_MILLIS;
+        dueMillis = isFull ? nowMillis : requestMillis + interval;
         if (!page.changes().isEmpty()) {
             deliver(page, changes);
         }
@@ -133,7 +144,8 @@ final class ShardCursor {
                 latest = origin.sinceMillis();
             }
             if (!origin.isCopied(latest)) {
-                changes.add(change);
+                boolean isOld = !isLive && latest + RECORD_TIME_PRECISION_MILLIS <= origin.sinceMillis();
+                changes.add(isOld ? change.precedingCopy() : change);
             }
         }
         shard = shard.readTo(page.lastSequence(), latest);

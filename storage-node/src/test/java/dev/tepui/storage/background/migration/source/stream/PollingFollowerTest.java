@@ -35,6 +35,32 @@ class PollingFollowerTest {
     }
 
     @Test
+    void shouldPollIdleShardsOnceASecond() {
+        migration.start();
+        migration.stepFor(10_000);
+        int before = source.recordCalls;
+
+        migration.stepFor(60_000);
+
+        assertThat(source.recordCalls - before).isBetween(2 * 55, 2 * 61);
+    }
+
+    @Test
+    void shouldListTheShardsAgainBeforeItReachesAnAwaitedTime() {
+        migration.start();
+        migration.stepFor(10_000);
+        long awaited = source.nowMillis + 1_500;
+        migration.follower.await(awaited);
+        migration.stepUntil(() -> source.nowMillis >= awaited - 200);
+        int listings = source.describeCalls;
+
+        migration.stepUntil(() -> migration.batch.caughtUpMillis() >= awaited);
+
+        assertThat(source.describeCalls).isGreaterThan(listings);
+        assertThat(source.nowMillis - awaited).isLessThan(2_000);
+    }
+
+    @Test
     void shouldNotTakeTheEmptyPagesOfAnOldPositionForTheTip() {
         migration.start();
         Bytes checkpoint = migration.follower.checkpoint();
