@@ -16,5 +16,9 @@ spec:
           envFrom:
             - secretRef: {name: votes-vote-counter-runtime} # AWS_LAMBDA_RUNTIME_API, which delivers the events
             - secretRef: {name: default-credentials} # the access key with which the handler writes its results
+          resources:
+            limits: {memory: 512Mi}
           env:
+            - name: AWS_LAMBDA_FUNCTION_MEMORY_SIZE # AWS's images size their heap by it
+              valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Mi}}
             - {name: AWS_ENDPOINT_URL_DYNAMODB, value: "http://default:8000"}

@@ -706,6 +706,14 @@ spec:
                     - "Source"
                     - "Target"
                     type: "string"
+                  quietPeriodSeconds:
+                    description: "How long a cutover or a rollback waits for changes\
+                      \ that the source's stream delivers late. Writes pause for about\
+                      \ two seconds longer than this. Defaults to 10."
+                    format: "int64"
+                    maximum: 900.0
+                    minimum: 1.0
+                    type: "integer"
                   reverseReplication:
                     description: "If true, the pool writes this table's changes to\
                       \ the source after the cutover, so that you can roll back. It\

@@ -5,10 +5,10 @@ metadata:
   name: "provisioned"
 spec:
   attributeDefinitions:
-  - attributeName: "id"
-    attributeType: "B"
   - attributeName: "day"
     attributeType: "S"
+  - attributeName: "id"
+    attributeType: "B"
   billingMode: "PROVISIONED"
   globalSecondaryIndexes:
   - indexName: "daily"

@@ -61,6 +61,7 @@ spec:
         key: ca.crt
   authentication: Required
   audit: Items
+  allowedMigrationSources: [eu-central-1/Orders, us-east-1/shop-*]
   vectorMemoryPercent: 60
   maintenanceWindows:
   - days: [Saturday, Sunday]

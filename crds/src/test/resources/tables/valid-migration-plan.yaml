@@ -8,10 +8,10 @@ spec:
   attributeDefinitions:
   - attributeName: "customer"
     attributeType: "S"
-  - attributeName: "number"
-    attributeType: "N"
   - attributeName: "day"
     attributeType: "S"
+  - attributeName: "number"
+    attributeType: "N"
   billingMode: "PAY_PER_REQUEST"
   continuousBackups:
     pointInTimeRecoveryEnabled: true

@@ -135,7 +135,10 @@ final class RestoreCommand extends ClusterCommand {
         Table requested = cluster.patch(table, List.of(Map.of("op", "add", "path", REQUEST, "value", request)));
         String started = "Requested the restore of " + Names.of(table) + " in place, from " + sourceText() + ".";
         if (wait.isSkipped()) {
-            terminal.result(requested, started);
+            terminal.result(
+                    requested,
+                    started + " When it has finished, remove the request: " + WaitOptions.kubectl("patch", table)
+                            + " --type merge -p '{\"spec\":{\"restoreInPlace\":null}}'");
             return;
         }
         terminal.note(started);
@@ -147,13 +150,16 @@ final class RestoreCommand extends ClusterCommand {
                 state, request, requested.getMetadata().getGeneration());
         Table table = wait.follow(cluster, terminal, requested, progress);
         Progress end = progress.apply(table);
-        if (end.state() == Progress.State.REJECTED) {
-            // The operator would retry, and could replace the items long after this command has reported a failure.
+        if (end.state() == Progress.State.REJECTED || end.state() == Progress.State.DONE) {
+            // A rejected request could take effect long after this command has failed. The source of a finished one
+            // would be merged with that of a later manifest.
             cluster.patch(
                     table,
                     List.of(
                             Map.of("op", "test", "path", REQUEST, "value", request),
                             Map.of("op", "remove", "path", REQUEST)));
+        }
+        if (end.state() == Progress.State.REJECTED) {
             throw new CommandException("The restore was rejected, and its request is withdrawn: " + end.sentence());
         }
         if (end.state() != Progress.State.DONE) {

@@ -162,7 +162,9 @@ final class TableManifests {
     }
 
     private void declare(String source, TableSpec spec) {
-        DeclaredTable other = tables.put(spec.getTableName(), new DeclaredTable(source, declaration(source, spec), kmsKey(spec.getSseSpecification())));
+        DeclaredTable other = tables.put(
+                spec.getTableName(),
+                new DeclaredTable(source, declaration(source, spec), kmsKey(spec.getSseSpecification())));
         if (other != null) {
             throw new RejectedException(
                     source, "the table " + spec.getTableName() + " is already declared in " + other.source());

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexUpdate;
 import software.amazon.awssdk.services.dynamodb.model.SSEDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
@@ -73,7 +74,9 @@ class ServeOptionsTest {
 
     @Test
     void shouldAcceptEncryptionAndIamRolesAndKeepIndexesCurrent() throws Exception {
-        String production = ONE_UNIT.replace("AttributeType: S}", "AttributeType: S}, {AttributeName: tag, AttributeType: S}") + """
+        String production =
+                ONE_UNIT.replace("AttributeType: S}", "AttributeType: S}, {AttributeName: tag, AttributeType: S}")
+                        + """
                 SSESpecification: {Enabled: true, KMSMasterKeyId: alias/orders}
                 GlobalSecondaryIndexes:
                   - IndexName: byTag
@@ -87,17 +90,41 @@ class ServeOptionsTest {
         try (RunningServer server =
                         new RunningServer(directory, "--port=0", "--no-throttling", "--apply", definition(production));
                 DynamoDbClient db = server.client()) {
-            TableDescription table = db.describeTable(request -> request.tableName("Orders")).table();
+            TableDescription table =
+                    db.describeTable(request -> request.tableName("Orders")).table();
             assertThat(table.sseDescription().kmsMasterKeyArn()).endsWith(":alias/orders");
             for (boolean enabled : List.of(false, true)) {
-                SSEDescription described = db.updateTable(request -> request.tableName("Orders").sseSpecification(sse -> sse.enabled(enabled)))
+                SSEDescription described = db.updateTable(
+                                request -> request.tableName("Orders").sseSpecification(sse -> sse.enabled(enabled)))
                         .tableDescription()
                         .sseDescription();
                 assertThat(described != null).isEqualTo(enabled);
             }
 
-            db.putResourcePolicy(request -> request.resourceArn(table.tableArn()).policy(policy));
-            assertThat(db.getResourcePolicy(request -> request.resourceArn(table.tableArn())).policy())
+            for (long units : List.of(9L, 5L)) {
+                GlobalSecondaryIndexUpdate change = GlobalSecondaryIndexUpdate.builder()
+                        .update(index -> index.indexName("byTag")
+                                .provisionedThroughput(
+                                        wanted -> wanted.readCapacityUnits(1L).writeCapacityUnits(units)))
+                        .build();
+                db.updateTable(request -> request.tableName("Orders")
+                        .provisionedThroughput(
+                                wanted -> wanted.readCapacityUnits(units).writeCapacityUnits(1L))
+                        .globalSecondaryIndexUpdates(change));
+            }
+            TableDescription lowered =
+                    db.describeTable(request -> request.tableName("Orders")).table();
+            assertThat(lowered.warmThroughput().readUnitsPerSecond()).isEqualTo(9);
+            assertThat(lowered.globalSecondaryIndexes()
+                            .getFirst()
+                            .warmThroughput()
+                            .writeUnitsPerSecond())
+                    .isEqualTo(9);
+
+            db.putResourcePolicy(
+                    request -> request.resourceArn(table.tableArn()).policy(policy));
+            assertThat(db.getResourcePolicy(request -> request.resourceArn(table.tableArn()))
+                            .policy())
                     .contains("role/service-role/Orders");
 
             for (int number = 0; number < 200; number++) {

@@ -40,6 +40,20 @@ class ProgressTest {
     }
 
     @Test
+    void shouldWaitForTheBackupThatUndoesARestoreInPlace() {
+        table.getSpec().setRestoreInPlace(REQUEST);
+        table.getStatus().setRestoreInPlace(new RestoreInPlaceStatus(null, 100, null, null, "current-id"));
+        table.getStatus()
+                .setConditions(List.of(
+                        new Condition(null, "Serving.", 4L, "Restored", "True", "RestoredInPlace"),
+                        new Condition(null, "Writing the backup.", 4L, "Restoring", "True", "Reconciling")));
+        assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).state()).isEqualTo(State.RUNNING);
+
+        table.getStatus().setRestoreInPlace(new RestoreInPlaceStatus(null, 100, "arn", null, "current-id"));
+        assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).state()).isEqualTo(State.DONE);
+    }
+
+    @Test
     void shouldFailIfGitOpsRemovesTheRequest() {
         table.getSpec().setRestoreInPlace(null);
 

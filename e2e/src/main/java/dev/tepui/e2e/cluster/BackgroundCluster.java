@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -150,7 +152,26 @@ final class BackgroundCluster implements AutoCloseable {
     void awaitPool() {
         URI endpoint = QuickstartOutput.endpoint(home);
         awaitResponse(endpoint);
+        awaitOperator();
         QuickstartOutput.writeEnvironment(home, endpoint, key());
+    }
+
+    /**
+     * CreateTable needs the operator too. Waits until it has reconciled the pool since the start and found it ready.
+     */
+    private void awaitOperator() {
+        String request = Instant.now().toString();
+        var pool = client.genericKubernetesResources("tepui.dev/v1alpha1", "StoragePool")
+                .inNamespace(NAMESPACE)
+                .withName("default");
+        pool.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\":{\"annotations\":{\"tepui.dev/reconcile-requested-at\":\"" + request + "\"}}}");
+        AtomicReference<String> last = new AtomicReference<>();
+        pool.waitUntilCondition(
+                now -> now != null && request.equals(now.get("status", "lastHandledReconcileAt")) && isReady(now, last),
+                READY_TIMEOUT.toSeconds(),
+                TimeUnit.SECONDS);
     }
 
     /**

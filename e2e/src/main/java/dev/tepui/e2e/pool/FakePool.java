@@ -356,7 +356,7 @@ public final class FakePool implements AutoCloseable {
 
     private void checkFence(JsonNode request, HttpExchange exchange) throws IOException {
         if (superseded.contains(request.path("fence").asText())) {
-            reply(exchange, 503, JSON.createObjectNode().put("message", "superseded"));
+            reply(exchange, 409, JSON.createObjectNode().put("message", "superseded"));
         } else {
             reply(exchange, tables.get(request.get("tableName").asText()));
         }

@@ -37,7 +37,8 @@ enum LateChanges {
             MigrationPools.load(pools.source(), table, ITEMS / 2, ITEMS);
             pools.source().deleteItem(request -> request.tableName(table).key(SourceWorkload.key(0)));
             declare(pools, table, proxy, "Target");
-            pools.awaitStatus(table, "the cutover", status -> status.path("writable").asBoolean());
+            pools.awaitStatus(
+                    table, "the cutover", status -> status.path("writable").asBoolean());
             check(pools, table);
             pools.declareTarget(table, null);
         }

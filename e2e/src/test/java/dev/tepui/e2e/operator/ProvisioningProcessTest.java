@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -303,6 +304,26 @@ class ProvisioningProcessTest {
                 .isEqualTo(503);
         assertThat(api.get(TABLES + "first").at("/metadata").has("deletionTimestamp"))
                 .isFalse();
+    }
+
+    /** Meanwhile, the retry has created its table, and the client has deleted that again. */
+    @Test
+    void shouldNotCreateATableForARequestThatIsSupersededAfterItsCheck() throws Exception {
+        String tables = TABLES.substring(0, TABLES.length() - 1);
+        operator.requests().before("POST", tables, () -> operator.pool().supersede("stalled"));
+
+        Response response = client.send(
+                "POST",
+                PREFIX,
+                createTable("stale"),
+                "Tepui-Fence",
+                "stalled",
+                "Tepui-Attempt",
+                UUID.randomUUID() + "/1");
+
+        assertThat(response.status()).isEqualTo(201);
+        patiently().until(() -> !resources().contains("stale"));
+        assertThat(operator.pool().tableNames()).doesNotContain("stale");
     }
 
     @Test

@@ -281,6 +281,9 @@ class KubectlPluginTest {
         plugin.run("restore orders --in-place --yes --backup '" + undo.strip() + "'")
                 .ok();
         assertThat(keys("orders")).contains("planted-mistake");
+        assertThat(kubectl("get table.tepui.dev/orders -o jsonpath='{.spec.restoreInPlace}'"))
+                .as("nothing remains that a later manifest would conflict with")
+                .isEmpty();
     }
 
     private void report() throws IOException {

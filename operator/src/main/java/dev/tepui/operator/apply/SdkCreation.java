@@ -40,7 +40,8 @@ final class SdkCreation {
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/metadata").put("uid", table.getMetadata().getUid());
-        patch.withObject("/metadata/annotations").put(Annotations.CREATION_FENCE, retry.fence().orElse(null));
+        patch.withObject("/metadata/annotations")
+                .put(Annotations.CREATION_FENCE, retry.fence().orElse(null));
         try {
             return !client.resource(table)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString())

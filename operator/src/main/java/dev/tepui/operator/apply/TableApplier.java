@@ -39,7 +39,8 @@ public final class TableApplier {
                 && declare.before().isEmpty()
                 && SdkCreation.tryDiscard(
                         table,
-                        fence -> nodes.checkFence(declare.access(), declare.table().name(), Optional.of(fence)),
+                        fence -> nodes.checkFence(
+                                declare.access(), declare.table().name(), Optional.of(fence)),
                         client);
     }
 

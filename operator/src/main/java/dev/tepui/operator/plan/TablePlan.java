@@ -77,7 +77,8 @@ public sealed interface TablePlan {
     static Wait unreachable(PoolNames pool) {
         return new Wait(
                 ConditionReason.POOL_UNREACHABLE,
-                "The pool " + pool.name() + " has no quorum, or is unreachable from the operator. See its Ready condition.");
+                "The pool " + pool.name()
+                        + " has no quorum, or is unreachable from the operator. See its Ready condition.");
     }
 
     private static TablePlan withoutPool(ObservedTable observed, DefaultPools defaultPools) {

@@ -45,8 +45,9 @@ final class RecoveryFacts {
                 "Tables of a predecessor do not have their data yet: " + String.join(", ", state.heldNames())
                         + (unnamed > 0 ? " and " + unnamed + " more" : "")
                         + ". spec.objectStore.recovery.policy restores them (Restore) or starts them empty (Skip). The"
-                        + " Ready condition of each Table lists its own choices. If only tables without a Table resource"
-                        + " remain and you do not need them, run: kubectl patch storagepool " + pool.getName() + " -n "
+                        + " Ready condition of each Table lists its own choices. If only tables without a Table"
+                        + " resource remain and you do not need them, run: kubectl patch storagepool " + pool.getName()
+                        + " -n "
                         + pool.getNamespace() + " --type merge -p"
                         + " '{\"spec\":{\"objectStore\":{\"recovery\":{\"policy\":\"Skip\"}}}}'");
     }

@@ -13,6 +13,7 @@ import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.RestoreOrigin;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Computes a Table's point-in-time recovery (PITR) status, and the source that the table was restored from. */
@@ -42,8 +43,18 @@ final class RecoveryStatusOf {
     private static boolean isClose(ContinuousBackupsStatus before, ContinuousBackupsStatus now) {
         return before.recoveryPeriodInDays() != null
                 && before.recoveryPeriodInDays().equals(now.recoveryPeriodInDays())
-                && isClose(before.earliestRestorableDateTime(), now.earliestRestorableDateTime())
-                && isClose(before.latestRestorableDateTime(), now.latestRestorableDateTime());
+                && isClose(before.latestRestorableDateTime(), now.latestRestorableDateTime())
+                && (Objects.equals(before.earliestRestorableDateTime(), now.earliestRestorableDateTime())
+                        || isFull(now)
+                                && isClose(before.earliestRestorableDateTime(), now.earliestRestorableDateTime()));
+    }
+
+    /** The start of a full window moves all the time. That of a shorter one moves only if recovery points are lost. */
+    private static boolean isFull(ContinuousBackupsStatus window) {
+        return window.earliestRestorableDateTime() != null
+                && Instant.parse(window.earliestRestorableDateTime())
+                        .plus(Duration.ofDays(window.recoveryPeriodInDays()).minus(BEHIND))
+                        .isBefore(Instant.parse(window.latestRestorableDateTime()));
     }
 
     private static boolean isClose(String before, String now) {

@@ -34,6 +34,7 @@ import dev.tepui.operator.plan.TablePlan;
 import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.MigrationStatusOf;
 import dev.tepui.operator.status.Notice;
+import dev.tepui.operator.status.RecoveryWindowChange;
 import dev.tepui.operator.status.RestoreStatusOf;
 import dev.tepui.operator.status.TableStatusOf;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -55,6 +56,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -175,7 +177,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         RestoreStatusOf.add(status, observed, applier.perform(RestorePlan.of(observed)), clock.instant());
         boolean outdated = statusApplier.write(table, status, context);
         TableStatusOf.adopted(plan, declared).ifPresent(notice -> statusApplier.report(table, notice, context));
-        return UpdateControl.<Table>noUpdate().rescheduleAfter(outdated ? AT_ONCE : next(status));
+        return UpdateControl.<Table>noUpdate().rescheduleAfter(outdated ? AT_ONCE : next(status, observed));
     }
 
     private static Map<String, String> secretProblems(Table table, Context<Table> context) {
@@ -266,8 +268,10 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         return DeleteControl.noFinalizerRemoval().rescheduleAfter(duration.toMillis());
     }
 
-    private Duration next(TableStatus status) {
-        Duration usual = usualInterval(status);
+    private Duration next(TableStatus status, ObservedTable observed) {
+        Duration usual = RecoveryWindowChange.isLikely(status, observed.pool(), clock.instant())
+                ? Collections.min(List.of(WHILE_WAITING, usualInterval(status)))
+                : usualInterval(status);
         return MigrationStatusOf.pollInterval(status, clock.instant())
                 .filter(interval -> interval.compareTo(usual) < 0)
                 .orElse(usual);

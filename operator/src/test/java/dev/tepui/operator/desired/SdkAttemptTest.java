@@ -22,7 +22,7 @@ class SdkAttemptTest {
     @Test
     void shouldRecognizeATableCreatedByAnotherAttempt() {
         assertThat(attempt(ONE, 2).isRetryFor(table)).as("made by a manifest").isFalse();
-        attempt(ONE, 1).recordOn(table);
+        attempt(ONE, 1).recordOn(table, Optional.empty());
 
         assertThat(attempt(ONE, 2).isRetryFor(table)).isTrue();
         assertThat(attempt(OTHER, 2).isRetryFor(table)).isFalse();
@@ -31,7 +31,7 @@ class SdkAttemptTest {
     /** An import numbers its attempts at random. */
     @Test
     void shouldRecognizeARetryWithAnyAttemptNumber() {
-        attempt(ONE, Integer.MAX_VALUE).recordOn(table);
+        attempt(ONE, Integer.MAX_VALUE).recordOn(table, Optional.empty());
 
         assertThat(attempt(ONE, 1_000_000_000).isRetryFor(table)).isTrue();
     }
@@ -39,7 +39,7 @@ class SdkAttemptTest {
     /** Such a client uses the same ID for all its requests. */
     @Test
     void shouldTreatTheSameAttemptAsAnotherRequest() {
-        attempt(ONE, 1).recordOn(table);
+        attempt(ONE, 1).recordOn(table, Optional.empty());
 
         assertThat(attempt(ONE, 1).isRetryFor(table)).isFalse();
     }

@@ -168,7 +168,8 @@ public final class Api {
 
     private static Operations operations(ApiModel model, Parts parts, Settings settings) {
         PoolMember pool = parts.pool();
-        TableEncryption encryption = new TableEncryption(settings.region(), settings.encrypted(), parts.adaptation().keys());
+        TableEncryption encryption = new TableEncryption(
+                settings.region(), settings.encrypted(), parts.adaptation().keys());
         ConflictRetries conflicts = new ConflictRetries(parts.scheduler(), new Random());
         Transactions transactions = new Transactions(
                 new Transactions.Parts(

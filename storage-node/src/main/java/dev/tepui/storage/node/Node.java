@@ -204,7 +204,8 @@ public final class Node implements AutoCloseable {
         Api.Settings settings = ClientPorts.settings(configuration, tls.apiKey(), encryption.isEnabled());
         clients = new ClientPorts(
                 configuration, Api.servers(vertx, model, apiParts(extension.decorate(provisioning)), settings));
-        extension.attach(new NodeExtension.Host(pool, clients.servers(), definitions, scheduler::runNow, work.deliveries()));
+        extension.attach(
+                new NodeExtension.Host(pool, clients.servers(), definitions, scheduler::runNow, work.deliveries()));
     }
 
     private ImportExportContext importExportContext(CompletableFuture<ApiModel> model, Provisioning provisioning) {
@@ -276,7 +277,10 @@ public final class Node implements AutoCloseable {
         status.add(StatusSections.load(load::load));
         status.add(StatusSections.objectStore(this::objectStore, pool.tables()::current));
         status.add(StatusSections.restrictions(
-                configuration.migrationSources(), configuration.objectStore().allowed()));
+                configuration.migrationSources(),
+                configuration.objectStore().allowed().stream()
+                        .map(Object::toString)
+                        .toList()));
         status.add(StatusSections.tls(this::tlsState));
         status.add(StatusSections.access(access::state));
         status.add(StatusSections.encryption(encryption::state));

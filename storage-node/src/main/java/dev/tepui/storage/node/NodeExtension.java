@@ -23,7 +23,12 @@ public interface NodeExtension {
      * @param servers the client-facing servers
      * @param runNow begins the next run of the named periodic task at once
      */
-    record Host(PoolMember pool, Api.Servers servers, TableDefinitionJson definitions, Consumer<String> runNow, DeliveryScheduler deliveries) {}
+    record Host(
+            PoolMember pool,
+            Api.Servers servers,
+            TableDefinitionJson definitions,
+            Consumer<String> runNow,
+            DeliveryScheduler deliveries) {}
 
     /** Called once, before the node starts. */
     default void attach(Host host) {}

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -123,7 +124,7 @@ class StoredDataTest {
     /** Checks that the response equals the recorded one, before or after the later writes. */
     private static void assertResponse(Client client, JsonObject question, boolean afterwards) {
         JsonObject response = client.ask(question.getString("operation"), question.getJsonObject("request"));
-        JsonObject before = question.getJsonObject("answer");
+        JsonObject before = withSortedAttributes(question.getJsonObject("answer"));
         if (!afterwards) {
             assertThat(response).as(question::encode).isEqualTo(before);
         } else if (question.containsKey("more")) {
@@ -131,8 +132,21 @@ class StoredDataTest {
         } else {
             assertThat(withoutSizes(response))
                     .as(question::encode)
-                    .isEqualTo(withoutSizes(question.getJsonObject("afterwards", before)));
+                    .isEqualTo(withoutSizes(withSortedAttributes(question.getJsonObject("afterwards", before))));
         }
+    }
+
+    /** Versions before 13 listed a table's attribute definitions in the order of the request, unlike DynamoDB. */
+    private static JsonObject withSortedAttributes(JsonObject recorded) {
+        JsonObject response = recorded.copy();
+        JsonObject table = response.getJsonObject("Table");
+        if (table != null) {
+            List<JsonObject> sorted = StoredVersion.objects(table.getJsonArray("AttributeDefinitions")).stream()
+                    .sorted(Comparator.comparing(attribute -> attribute.getString("AttributeName")))
+                    .toList();
+            table.put("AttributeDefinitions", new JsonArray(sorted));
+        }
+        return response;
     }
 
     /**

@@ -254,6 +254,7 @@ final class StoredDataWriter {
                         "meta",
                         "requests",
                         "statistics",
+                        "transactions b",
                         "transactions d",
                         "transactions h",
                         "transactions l",

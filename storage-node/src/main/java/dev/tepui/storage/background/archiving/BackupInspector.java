@@ -76,10 +76,15 @@ final class BackupInspector implements ArchiveTask {
             return;
         }
         // A backup that was deleted during the check is not found, which is no reason for a warning.
-        if (parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.MarkBackup(backup.id(), isDamaged)))
+        if (parts.threads()
+                                .await(parts.groups()
+                                        .write(Replica.CATALOGUE, new Command.MarkBackup(backup.id(), isDamaged)))
                         instanceof Reply.BackupIs
                 && isDamaged) {
-            LOG.warn("objects of a backup are missing table={} backup={}", backup.table().name(), backup.id());
+            LOG.warn(
+                    "objects of a backup are missing table={} backup={}",
+                    backup.table().name(),
+                    backup.id());
         }
     }
 }

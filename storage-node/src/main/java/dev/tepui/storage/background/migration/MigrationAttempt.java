@@ -211,7 +211,8 @@ final class MigrationAttempt implements AutoCloseable {
         if (feed.consumedMillis() < rollback.quietUntilMillis()) {
             return;
         }
-        boolean restores = recorder.state().mayDiffer() && table.migration().cutover().epoch() != 0;
+        boolean restores =
+                recorder.state().mayDiffer() && table.migration().cutover().epoch() != 0;
         long pauseMillis = context.scheduler().nowMillis() + RESTORE_MILLIS;
         while (restores && !rollback.tryRestore()) {
             if (context.scheduler().nowMillis() >= pauseMillis) {
@@ -225,7 +226,10 @@ final class MigrationAttempt implements AutoCloseable {
         recorder.save(decide(table.migration().in(Migration.Stage.INBOUND), null), null);
         Stages.await(session.finishRollback());
         isOver = true;
-        LOG.info("rolled back a migration table={} unappliedWrites={}", table.name(), before.unapplied().count());
+        LOG.info(
+                "rolled back a migration table={} unappliedWrites={}",
+                table.name(),
+                before.unapplied().count());
     }
 
     private void measureReverseBacklog(Table table) throws InterruptedException {

@@ -159,8 +159,11 @@ final class MigrationPlanner {
         boolean isDrained = stream.caughtUpMillis() >= Math.max(quietUntil, stream.writeReceivedMillis())
                 && now - stream.advancedMillis() <= STALLED_MILLIS;
         return new Decision(
-                isDrained ? Step.CUT_OVER : Step.NONE, Phase.DRAINING,
- now < quietUntil ? "Waiting for delayed changes until spec.migration.quietPeriodSeconds has passed." : "Reading the source's stream to its end.");
+                isDrained ? Step.CUT_OVER : Step.NONE,
+                Phase.DRAINING,
+                now < quietUntil
+                        ? "Waiting for delayed changes until spec.migration.quietPeriodSeconds has passed."
+                        : "Reading the source's stream to its end.");
     }
 
     private static boolean hasRecentForeignWrite(Facts facts) {

@@ -102,7 +102,8 @@ final class ProgressRecorder {
     void save(Decision decision, Problem problem) throws InterruptedException {
         MigrationProgress progress = progress(decision, problem);
         Stages.await(session.save(new MigrationCheckpoint(progress, RunnerStateCodec.encode(state))));
-        if (problem != null && (saved.problem() == null || !saved.problem().reason().equals(problem.reason()))) {
+        if (problem != null
+                && (saved.problem() == null || !saved.problem().reason().equals(problem.reason()))) {
             LOG.warn(
                     "a migration has a problem table={} reason={} message={}",
                     session.table().name(),

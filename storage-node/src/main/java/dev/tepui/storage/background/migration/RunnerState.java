@@ -43,7 +43,10 @@ record RunnerState(
         Unapplied plus(long more, List<String> moreKeys) {
             return new Unapplied(
                     count + more,
-                    Stream.concat(keys.stream(), moreKeys.stream().map(Unapplied::shortened)).distinct().limit(KEYS_MAX).toList());
+                    Stream.concat(keys.stream(), moreKeys.stream().map(Unapplied::shortened))
+                            .distinct()
+                            .limit(KEYS_MAX)
+                            .toList());
         }
     }
 

@@ -68,7 +68,8 @@ final class RunnerStateCodec {
                         ? new RunnerState.Verification(
                                 in.getOptionalString(), segments(in), segment(in), in.getVarint())
                         : null,
-                new RunnerState.Unapplied(in.getVarint(), version == VERSION ? List.of() : in.getList(BinaryReader::getString)));
+                new RunnerState.Unapplied(
+                        in.getVarint(), version == VERSION ? List.of() : in.getList(BinaryReader::getString)));
         in.expectEnd();
         return state;
     }

@@ -142,11 +142,13 @@ final class SourceFeed implements AutoCloseable {
 
     private void report(Table table, List<SourceChange> unapplied) {
         List<String> keys = unapplied.stream()
-                .limit(Math.max(0, LOGGED_KEYS_MAX - recorder.state().unapplied().count()))
+                .limit(Math.max(
+                        0, LOGGED_KEYS_MAX - recorder.state().unapplied().count()))
                 .map(change -> new String(
                         new JsonText().item(change.key().attributes()).toBytes(), StandardCharsets.UTF_8))
                 .toList();
-        keys.forEach(key -> LOG.warn("a table lacks a write to its migration's source table={} key={}", table.name(), key));
+        keys.forEach(
+                key -> LOG.warn("a table lacks a write to its migration's source table={} key={}", table.name(), key));
         boolean storesKeys = context.tables().current().poolVersion() >= PoolVersion.WRITE_TRACKING;
         recorder.update(state -> state.withUnapplied(unapplied.size(), storesKeys ? keys : List.of()));
         recordLast(unapplied);
@@ -189,8 +191,9 @@ final class SourceFeed implements AutoCloseable {
      * the exact position, so a change that was applied before it is not delivered again.
      */
     private Optional<List<SourceChange>> watch(Table table) throws InterruptedException {
-        List<SourceChange> changes =
-                pending.changes().stream().filter(change -> !change.precedesCopy()).toList();
+        List<SourceChange> changes = pending.changes().stream()
+                .filter(change -> !change.precedesCopy())
+                .toList();
         boolean hadReverseWrites = recorder.current().reverseCaughtUpMillis() != 0;
         Optional<List<SourceChange>> unapplied =
                 new UnappliedChanges(context, transfer, table).among(writes(table, changes), hadReverseWrites);

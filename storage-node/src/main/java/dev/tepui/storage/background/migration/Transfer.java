@@ -29,7 +29,8 @@ record Transfer(
         changes.forEach(change -> last.put(keys.position(change.key()), change));
         List<SourceChange> differing = new ArrayList<>();
         for (List<SourceChange> chunk : Chunks.ofChanges(List.copyOf(last.values()))) {
-            List<Item> present = target.get(chunk.stream().map(SourceChange::key).toList());
+            List<Item> present =
+                    target.get(chunk.stream().map(SourceChange::key).toList());
             for (int i = 0; i < chunk.size(); i++) {
                 if (!ItemEquality.equal(chunk.get(i).newImage(), present.get(i))) {
                     differing.add(chunk.get(i));

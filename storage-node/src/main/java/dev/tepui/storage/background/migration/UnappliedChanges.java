@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
  * Handles the source's changes that arrive after the cutover, and finds those that the table lacks.
  *
  * <p>A <em>late</em> change was made before the cutover. It is applied, unless the item has been written in the table
- * since. A <em>foreign</em> write was made afterwards. It is never applied, so that cleaning up the source cannot change
- * the table. Blocking.
+ * since. A <em>foreign</em> write was made afterwards. It is never applied, so that cleaning up the source cannot
+ * change the table. Blocking.
  */
 record UnappliedChanges(MigrationContext context, Transfer transfer, Table table) {
     /** DynamoDB rounds the times of records down to seconds. */

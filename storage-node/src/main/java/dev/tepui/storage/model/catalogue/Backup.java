@@ -132,7 +132,19 @@ public record Backup(
     public Backup marked(boolean isDamaged) {
         Status found = isDamaged ? Status.DAMAGED : Status.AVAILABLE;
         return new Backup(
-                id, name, type, found, table, archive, createdAtMillis, atMillis, expiresAtMillis, items, bytes, resource, window);
+                id,
+                name,
+                type,
+                found,
+                table,
+                archive,
+                createdAtMillis,
+                atMillis,
+                expiresAtMillis,
+                items,
+                bytes,
+                resource,
+                window);
     }
 
     private Backup with(Archive files, long itemCount, long sizeBytes, String owner, RecoveryWindow earlier) {

@@ -82,7 +82,11 @@ final class MigrationCommandCodec {
             case Read.GetMigrationCheckpoint(var table, var withPosition) ->
                 ReadKind.GET_MIGRATION_CHECKPOINT.put(out).putInt(table).putBoolean(withPosition);
             case Read.GetMarkedItems(var table, var from, var to) ->
-                ReadKind.GET_MARKED_ITEMS.put(out).putInt(table).putBytes(from.array()).putOptional(to);
+                ReadKind.GET_MARKED_ITEMS
+                        .put(out)
+                        .putInt(table)
+                        .putBytes(from.array())
+                        .putOptional(to);
             case Read.GetMigrationState(var table, var capture) ->
                 ReadKind.GET_MIGRATION_STATE.put(out).putInt(table).putOptionalString(capture);
         }

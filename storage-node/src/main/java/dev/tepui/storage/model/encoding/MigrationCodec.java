@@ -148,7 +148,7 @@ public final class MigrationCodec {
                 in.getOptionalString(),
                 in.getBoolean(),
                 in.getCode(PRIMARIES, "migration primary"),
- version == VERSION ? 0 : in.getInt());
+                version == VERSION ? 0 : in.getInt());
     }
 
     /** Appends a gate. */

@@ -61,8 +61,8 @@ public record Migration(
      *
      * @param version the version of the table's consumers that opened the table; identifies the cutover
      * @param atMillis epoch milliseconds
-     * @param epoch the epoch of the runner that opened the table; 0 if the groups do not mark the items that are written
-     *     afterwards, as before pool version 13
+     * @param epoch the epoch of the runner that opened the table; 0 if the groups do not mark the items that are
+     *     written afterwards, as before pool version 13
      */
     public record Cutover(long version, long atMillis, long epoch) {
 
@@ -225,7 +225,12 @@ public record Migration(
         MigrationSpec kept = agrees
                 ? spec
                 : new MigrationSpec(
-                        spec.source(), spec.copy(), spec.verification(), spec.reverseReplication(), Primary.SOURCE, spec.quietSeconds());
+                        spec.source(),
+                        spec.copy(),
+                        spec.verification(),
+                        spec.reverseReplication(),
+                        Primary.SOURCE,
+                        spec.quietSeconds());
         return new Migration(kept, next, epoch, versionsNumber, since, cutover, withdrawn, false, false);
     }
 

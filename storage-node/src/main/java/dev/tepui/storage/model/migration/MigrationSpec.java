@@ -19,7 +19,6 @@ public record MigrationSpec(
         return 1_000L * (quietSeconds == 0 ? DEFAULT_QUIET_SECONDS : quietSeconds);
     }
 
-
     /** The table to which the application writes, or is to write. */
     public enum Primary {
         SOURCE,

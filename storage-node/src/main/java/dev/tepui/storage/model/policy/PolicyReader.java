@@ -116,8 +116,8 @@ final class PolicyReader {
                     + " condition ArnNotEquals on aws:PrincipalArn");
         }
         if ((principals == null) == members.containsKey(PRINCIPAL)) {
-            throw new PolicyException(
-                    place + ": " + (principals != null ? "has no Principal" : "a session policy must not have a Principal"));
+            throw new PolicyException(place + ": "
+                    + (principals != null ? "has no Principal" : "a session policy must not have a Principal"));
         }
         return principals != null ? principals.apply(members.get(PRINCIPAL), place + "." + PRINCIPAL) : Principals.ALL;
     }

@@ -14,6 +14,7 @@ import java.util.Set;
 record Principals(boolean everyPrincipal, boolean account, Set<String> roles, Set<String> sessions) {
     /** For a session policy, which applies only to its own session. */
     static final Principals ALL = new Principals(true, false, Set.of(), Set.of());
+
     static final Principals NONE = new Principals(false, false, Set.of(), Set.of());
 
     /** How specifically a statement matches a principal, from least to most specific. */

@@ -24,7 +24,9 @@ public final class WarmThroughputFloor {
                         .map(index -> keep(find(present, index.name()), index))
                         .toList();
         Throughput warm = floor(options.warmThroughput(), present.warmThroughput(), wanted.warmThroughput());
-        return wanted.with(indexes, new Options(
+        return wanted.with(
+                indexes,
+                new Options(
                         options.deletionProtection(),
                         options.tableClass(),
                         options.onDemandThroughput(),

@@ -1,7 +1,6 @@
 package dev.tepui.storage.node.admin;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
-import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.Placement;
@@ -42,12 +41,12 @@ public final class StatusSections {
     }
 
     /** Where users' migrations, imports and exports may use the node's own credentials. */
-    public static Section restrictions(AllowedSources sources, List<StoreLocation> locations) {
+    public static Section restrictions(AllowedSources sources, List<String> locations) {
         return out -> {
             out.name("restrictions").beginObject().name("migrationSources").beginArray();
             sources.patterns().forEach(out::string);
             out.endArray().name("locations").beginArray();
-            locations.forEach(location -> out.string(location.toString()));
+            locations.forEach(out::string);
             out.endArray().endObject();
         };
     }

@@ -56,9 +56,9 @@ final class DeclaredTables {
                 .thenCompose(settled -> declaration.applyTo(tables))
                 .thenCompose(reply -> switch (reply) {
                     case Reply.TableIs(Table table) -> {
- keys.set(table, declared.kmsKey());
- yield settle(declared, table);
-}
+                        keys.set(table, declared.kmsKey());
+                        yield settle(declared, table);
+                    }
                     case Reply.Rejected rejected ->
                         throw new DeclaredTable.RejectedException(
                                 declared.source(), rejected.message() + (present == null ? "" : ADVICE));

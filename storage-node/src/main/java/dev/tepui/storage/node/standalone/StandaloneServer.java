@@ -60,8 +60,7 @@ public final class StandaloneServer implements AutoCloseable {
                     "cannot create the directory " + buckets + ": " + FailureText.of(e),
                     e);
         }
-        extension = new StandaloneExtension(
-                directory, tables, settings.throttling());
+        extension = new StandaloneExtension(directory, tables, settings.throttling());
         node = new Node(configuration(settings, directory.resolve("member"), buckets), extension);
     }
 

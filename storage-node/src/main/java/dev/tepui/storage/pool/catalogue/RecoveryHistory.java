@@ -61,7 +61,9 @@ public record RecoveryHistory(String name, List<Incarnation> incarnations) {
     /** Whether a time is after the recovery window of a table that is still being archived. */
     boolean isTooRecent(long millis) {
         Incarnation newest = incarnations.getFirst();
-        return newest.backup() == null && newest.times().areKnown() && millis > newest.times().lastMillis();
+        return newest.backup() == null
+                && newest.times().areKnown()
+                && millis > newest.times().lastMillis();
     }
 
     /** Explains to a user why no incarnation can be restored to that second, and lists the recovery windows. */

@@ -31,7 +31,12 @@ import java.util.stream.Stream;
  * @param followsRecovery whether the pool has had a forced recovery
  */
 public record RestorableTimes(
-        long firstMillis, long lastMillis, List<ArchiveGap> gaps, GroupLayout layout, List<Position> ends, boolean followsRecovery) {
+        long firstMillis,
+        long lastMillis,
+        List<ArchiveGap> gaps,
+        GroupLayout layout,
+        List<Position> ends,
+        boolean followsRecovery) {
     /** The value for a table without recovery points. */
     public static final RestorableTimes NONE = between(0, -1);
 
@@ -49,7 +54,8 @@ public record RestorableTimes(
                 backup.atMillis(),
                 backup.window() == null ? List.of() : backup.window().gaps(),
                 backup.archive().layout(),
-                backup.archive().ends(), false);
+                backup.archive().ends(),
+                false);
     }
 
     /**
@@ -67,7 +73,8 @@ public record RestorableTimes(
                 Long.MAX_VALUE,
                 List.of(),
                 layout,
-                List.of(), RecoveryEpoch.of(groups.appliedIndex(Replica.CATALOGUE)) > 0));
+                List.of(),
+                RecoveryEpoch.of(groups.appliedIndex(Replica.CATALOGUE)) > 0));
         for (int group = 0; group < layout.count(); group++) {
             all = all.thenCombine(
                     groups.read(group, new Read.GetArchives(table.number()), false),
@@ -87,7 +94,8 @@ public record RestorableTimes(
                 Math.min(lastMillis, group.lastMillis()),
                 Stream.concat(gaps.stream(), group.gaps().stream()).toList(),
                 layout,
-                Stream.concat(ends.stream(), Stream.of(group.copied())).toList(), followsRecovery);
+                Stream.concat(ends.stream(), Stream.of(group.copied())).toList(),
+                followsRecovery);
     }
 
     /** The start of the recovery window. */
@@ -129,7 +137,8 @@ public record RestorableTimes(
     /** Explains one of the gaps to a user. */
     public String describe(ArchiveGap gap) {
         return followsRecovery
-                ? "The recovery points " + gap.period() + " cannot be restored. The pool has had a forced recovery, which"
+                ? "The recovery points " + gap.period()
+                        + " cannot be restored. The pool has had a forced recovery, which"
                         + " leaves such a gap. If that was at another time, objects are missing from the object store"
                 : "Objects are missing from the object store, so the recovery points " + gap.period()
                         + " cannot be restored";

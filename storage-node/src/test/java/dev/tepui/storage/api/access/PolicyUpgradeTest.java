@@ -80,9 +80,9 @@ class PolicyUpgradeTest {
                         "PutResourcePolicy",
                         JsonObject.of("ResourceArn", PolicyServer.TABLE_ARN, "Policy", policy)))
                 .hasMessageContaining(UPGRADED);
-        assertThat(PolicyJson.problem(new ResourcePolicies(null, policy), BEFORE))
+        assertThat(PolicyJson.problem(new ResourcePolicies(null, policy), BEFORE, true))
                 .contains(UPGRADED);
-        assertThat(PolicyJson.problem(new ResourcePolicies(null, policy), PoolVersion.BULK_OPERATIONS))
+        assertThat(PolicyJson.problem(new ResourcePolicies(null, policy), PoolVersion.BULK_OPERATIONS, true))
                 .isNull();
     }
 

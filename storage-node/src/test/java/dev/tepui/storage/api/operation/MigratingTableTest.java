@@ -94,7 +94,8 @@ class MigratingTableTest {
         MigrationSpec.Source source = new MigrationSpec.Source("source", "eu-west-1", null, null, null);
         MigrationChange change = primaryOrNull == null
                 ? null
-                : new MigrationChange(new MigrationSpec(source, MigrationSpec.Copy.DEFAULT, null, true, primaryOrNull, 0));
+                : new MigrationChange(
+                        new MigrationSpec(source, MigrationSpec.Copy.DEFAULT, null, true, primaryOrNull, 0));
         assertThat(done(tables.migratedAs(change).declare(definition, null, "resource", sourceOrNull)))
                 .isInstanceOf(Reply.TableIs.class);
     }

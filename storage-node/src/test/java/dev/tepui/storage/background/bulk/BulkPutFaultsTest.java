@@ -150,7 +150,8 @@ class BulkPutFaultsTest {
         CompletableFuture<Reply> lost = new CompletableFuture<>();
         server.interceptor = write -> write.get().thenCompose(reply -> lost);
         String job = server.start(request("once"));
-        await().atMost(BulkPutServer.PATIENCE).until(() -> !server.scan("once", null).isEmpty());
+        await().atMost(BulkPutServer.PATIENCE)
+                .until(() -> !server.scan("once", null).isEmpty());
         loseLeadership();
         List<JsonObject> written = server.scan("once", null);
         written.forEach(item -> server.succeed(
@@ -163,7 +164,9 @@ class BulkPutFaultsTest {
         assertThat(hurry(job).getInteger("ProcessedItemCount")).isEqualTo(200);
         assertThat(server.scan("once", null)).hasSize(200 - written.size()).doesNotContainAnyElementsOf(written);
         assertThat(server.run(request("once")).getString("BulkOperationStatus")).isEqualTo("COMPLETED");
-        assertThat(server.scan("once", null)).as("another job writes the same records").hasSize(200);
+        assertThat(server.scan("once", null))
+                .as("another job writes the same records")
+                .hasSize(200);
     }
 
     @Test

@@ -64,8 +64,8 @@ class LiveMigrationTest {
 
     private static String migration(String table, MigrationNode from, String secret, String members) {
         return "{'source': {'tableName': '%s', 'region': 'local', 'endpoint': '%s', 'credentialsSecretName': '%s'},"
-                .formatted(table, from.endpoint(), secret)
- + " 'quietPeriodSeconds': 1" + (members.isEmpty() ? "" : ", " + members) + "}";
+                        .formatted(table, from.endpoint(), secret)
+                + " 'quietPeriodSeconds': 1" + (members.isEmpty() ? "" : ", " + members) + "}";
     }
 
     private static void migrate(String table, String members) {
@@ -246,7 +246,8 @@ class LiveMigrationTest {
         source.put("locks", "item0", -1);
 
         JsonObject status = awaitProblem("locks", "SourceWrittenAfterCutover");
-        assertThat(status.getJsonObject("problem").getString("message")).contains("writes found: 1)", "{\"id\":{\"S\":\"item0\"}}");
+        assertThat(status.getJsonObject("problem").getString("message"))
+                .contains("writes found: 1)", "{\"id\":{\"S\":\"item0\"}}");
         assertThat(status.getLong("reverseLagSeconds")).isNotNull();
     }
 

@@ -27,7 +27,8 @@ final class MigrationMessages {
                 new MigrationSpec.Copy(1L << 33, 8, new MigrationSpec.Export("a-bucket", "a-key")),
                 "v1",
                 true,
-                MigrationSpec.Primary.TARGET, 0);
+                MigrationSpec.Primary.TARGET,
+                0);
         Migration migration = new Migration(
                 spec,
                 Migration.Stage.ROLLING_BACK,

@@ -1,7 +1,6 @@
 package dev.tepui.storage.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
@@ -14,7 +13,6 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
 import dev.tepui.storage.pool.catalogue.FencingTokens;
 import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.MultiMap;

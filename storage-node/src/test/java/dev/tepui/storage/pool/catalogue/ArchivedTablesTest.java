@@ -185,7 +185,10 @@ class ArchivedTablesTest {
         deleteAfterAMinute(table);
 
         assertThat(restore("copy", new RestoreSource(null, "orders", null, 75_000)))
-                .isEqualTo(new Reply.Rejected(Kind.INVALID_RESTORE_TIME, "Table 'orders': " + gap.describe()));
+                .isEqualTo(new Reply.Rejected(
+                        Kind.INVALID_RESTORE_TIME,
+                        "Table 'orders': Objects are missing from the object store, so the recovery points "
+                                + gap.period() + " cannot be restored"));
         assertThat(restoreWork("copy", 65_000).atMillis()).isEqualTo(65_000);
         assertThat(RecoveryHistory.of(groups, groups.catalogue(), "orders", 8 * 24 * 60 * MINUTE))
                 .isCompletedWithValue(new RecoveryHistory("orders", List.of()));
@@ -375,7 +378,8 @@ class ArchivedTablesTest {
         assertThat(restore("copy", new RestoreSource(null, "orders", null, 91_000)))
                 .isEqualTo(new Reply.Rejected(
                         Kind.INVALID_RESTORE_TIME,
-                        "Table 'orders' has recovery points from 1970-01-01T00:01:02Z to" + " 1970-01-01T00:01:30Z"));
+                        "The time 1970-01-01T00:01:31Z is too recent. The restore waits until table 'orders' has been"
+                                + " archived up to it, which usually takes a minute"));
         assertThat(kind(restore("copy", new RestoreSource(null, "orders", null, 61_000))))
                 .isEqualTo(Kind.INVALID_RESTORE_TIME);
         assertThat(kind(restore("copy", new RestoreSource(null, "plain", null, 0))))

@@ -30,7 +30,8 @@ public final class CreateTable implements Operation {
         TableDefinition definition = TableDefinitionJson.definition(call.request());
         description.encryption().check(call.request(), "SSESpecification");
         checkWarmThroughput(definition);
-        String problem = PolicyJson.problem(definition.options().policies(), poolVersion.get(), provisioning.enforcesPolicies());
+        String problem =
+                PolicyJson.problem(definition.options().policies(), poolVersion.get(), provisioning.enforcesPolicies());
         if (problem != null) {
             throw ApiError.validation(problem);
         }

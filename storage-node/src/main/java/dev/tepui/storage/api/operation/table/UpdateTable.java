@@ -55,12 +55,10 @@ public final class UpdateTable implements Operation {
             TableChange change = withoutDefaultClass(wanted.keepingTypesOf(table.definition()), table.definition());
             checkPossible(table, change);
             AttributeRedefinition.check(table.definition(), wanted);
-            return provisioning
-                    .update(table, change, call.attempt("change"))
-                    .thenCompose(changed -> {
-                        description.encryption().record(changed, call.request(), "SSESpecification");
-                        return respond(table, changed, isAsynchronous(change) ? "UPDATING" : "ACTIVE");
-                    });
+            return provisioning.update(table, change, call.attempt("change")).thenCompose(changed -> {
+                description.encryption().record(changed, call.request(), "SSESpecification");
+                return respond(table, changed, isAsynchronous(change) ? "UPDATING" : "ACTIVE");
+            });
         });
     }
 

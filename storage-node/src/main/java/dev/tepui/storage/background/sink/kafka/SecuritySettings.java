@@ -4,6 +4,8 @@ import dev.tepui.storage.task.OperationalException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Translates a Secret into the TLS and SASL settings of a producer. Pure.
@@ -18,6 +20,8 @@ final class SecuritySettings {
     private static final List<String> MECHANISMS = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
     private static final String PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
     private static final String SCRAM_MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule";
+    private static final Pattern SCRAM_LOGIN =
+            Pattern.compile(Pattern.quote(SCRAM_MODULE) + " required username=\"([^\"]+)\"");
 
     /** The Secret's keys do not form valid settings. The message contains none of its values. */
     static final class InvalidSecretException extends OperationalException {
@@ -33,7 +37,8 @@ final class SecuritySettings {
      *
      * @throws InvalidSecretException if a key is missing or has an unsupported value
      */
-    static Map<String, String> of(Map<String, String> secret) {
+    static Map<String, String> of(Map<String, String> given) {
+        Map<String, String> secret = withStrimziKeys(given);
         boolean hasLogin = has(secret, "username") || has(secret, "password") || has(secret, MECHANISM);
         String protocol = has(secret, PROTOCOL) ? oneOf(secret, PROTOCOL, PROTOCOLS) : hasLogin ? "SASL_SSL" : "SSL";
         Map<String, String> settings = new HashMap<>(Map.of(PROTOCOL, protocol));
@@ -46,6 +51,21 @@ final class SecuritySettings {
             settings.putAll(tls(secret));
         }
         return Map.copyOf(settings);
+    }
+
+    /** Adds the usual keys for those of a KafkaUser's Secret. Only the user name is taken from its JAAS text. */
+    private static Map<String, String> withStrimziKeys(Map<String, String> given) {
+        Map<String, String> secret = new HashMap<>(given);
+        if (has(given, "user.key") && !has(given, "tls.key")) {
+            secret.put("tls.key", given.get("user.key"));
+            secret.put("tls.crt", given.getOrDefault("user.crt", ""));
+        }
+        Matcher login = SCRAM_LOGIN.matcher(given.getOrDefault("sasl.jaas.config", ""));
+        if (!has(given, "username") && has(given, "password") && login.lookingAt()) {
+            secret.put("username", login.group(1));
+            secret.putIfAbsent(MECHANISM, "SCRAM-SHA-512");
+        }
+        return secret;
     }
 
     private static Map<String, String> sasl(Map<String, String> secret) {

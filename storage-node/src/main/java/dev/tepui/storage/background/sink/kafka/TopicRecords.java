@@ -73,7 +73,11 @@ final class TopicRecords {
     private void writeEnvelope(JsonText out, int group, Change change, long nowMillis) {
         boolean isDelete = change.kind() == Change.Kind.REMOVE;
         out.beginObject();
-        writeImage(out.name("before"), change, viewType.hasOldImage() ? change.oldItem() : null, isDelete);
+        writeImage(
+                out.name("before"),
+                change,
+                viewType.hasOldImage() ? change.oldItem() : null,
+                change.kind() != Change.Kind.INSERT);
         writeImage(out.name("after"), change, viewType.hasNewImage() ? change.newItem() : null, !isDelete);
         out.name("source")
                 .beginObject()

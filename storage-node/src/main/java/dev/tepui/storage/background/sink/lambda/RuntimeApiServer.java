@@ -35,8 +35,8 @@ public final class RuntimeApiServer extends VerticleBase {
 
     private static final long UNAUTHENTICATED_MILLIS = 10_000;
 
-    /** Clients send the stack trace of an error in a header. */
-    private static final int HEADERS_MAX_BYTES = 256 * 1024;
+    /** Clients send the stack trace of an error in a header of up to 1 MiB. */
+    private static final int HEADERS_MAX_BYTES = (1024 + 16) * 1024;
 
     /** The limit on all responses that are being read or forwarded. */
     private static final long BUFFERED_MAX_BYTES = 32L * LambdaResponse.BODY_MAX_BYTES;

@@ -116,12 +116,14 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
         return new Reply.Replicated(waiting, taken, 0);
     }
 
-    private static boolean tryAdvanceVersion(MigrationGate gate, long epoch, Command.MigratedItem item, ApplyContext step) {
+    private static boolean tryAdvanceVersion(
+            MigrationGate gate, long epoch, Command.MigratedItem item, ApplyContext step) {
         byte[] key = StoreLayout.item(gate.versionsNumber(), item.hash(), item.key());
         byte[] value = step.before().get(Family.ITEMS, key);
         MigrationVersion stored = value == null ? null : MigrationCodec.decodeVersion(value);
         MigrationVersion version = new MigrationVersion(epoch, item.sequence());
-        boolean wins = version.replaces(stored) && !(gate.marksWrites() && gate.mark().equals(stored));
+        boolean wins =
+                version.replaces(stored) && !(gate.marksWrites() && gate.mark().equals(stored));
         if (wins && item.sequence() != MigrationVersion.UNORDERED) {
             step.writes().put(Family.ITEMS, key, MigrationCodec.encode(version));
         }
@@ -140,7 +142,8 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
 
     /** Lists the positions of marked items from an unchanging view. The group must own the first position. */
     public ReadReply marked(Read.GetMarkedItems read, ReadView view) {
-        MigrationGate gate = TableStatistics.of(view, shard.group(), read.table()).gate();
+        MigrationGate gate =
+                TableStatistics.of(view, shard.group(), read.table()).gate();
         if (gate == null) {
             return new ReadReply.NoSuchTable();
         }

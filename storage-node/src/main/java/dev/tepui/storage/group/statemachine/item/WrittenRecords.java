@@ -63,7 +63,9 @@ final class WrittenRecords {
     void save(ApplyContext step) {
         BinaryWriter out = new BinaryWriter(256).putByte(VERSION).putVarint(jobs.size());
         jobs.forEach((job, known) -> {
-            out.putString(job).putVarint(known.checkpoint()).putVarint(known.written().size());
+            out.putString(job)
+                    .putVarint(known.checkpoint())
+                    .putVarint(known.written().size());
             long previous = known.checkpoint();
             for (long position : known.written()) {
                 out.putVarint(position - previous);

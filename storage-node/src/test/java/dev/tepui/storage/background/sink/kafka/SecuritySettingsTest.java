@@ -24,6 +24,19 @@ class SecuritySettingsTest {
     }
 
     @Test
+    void shouldReadTheSecretsOfStrimzisUsers() {
+        String jaas = "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"u\" password=\"p\";";
+        String key = "-----BEGIN PRIVATE KEY-----";
+
+        assertThat(SecuritySettings.of(Map.of("password", "p", "sasl.jaas.config", jaas)))
+                .containsEntry("sasl.mechanism", "SCRAM-SHA-512")
+                .containsEntry("sasl.jaas.config", jaas);
+        assertThat(SecuritySettings.of(Map.of("user.key", key, "user.crt", "certificate", "user.password", "unused")))
+                .containsEntry("ssl.keystore.key", key)
+                .containsEntry("ssl.keystore.certificate.chain", "certificate");
+    }
+
+    @Test
     void shouldIgnoreAllOtherKeys() {
         Map<String, String> secret = Map.of(
                 "sasl.jaas.config", "other.Module required;",

@@ -124,7 +124,7 @@ class RuntimeApiServerTest {
         assertThat(new Client().send(unknown, "{}").read().status()).isEqualTo(202);
         assertThat(outcome).isNotDone();
 
-        String stackTrace = "Lambda-Runtime-Function-XRay-Error-Cause: " + "x".repeat(100_000);
+        String stackTrace = "Lambda-Runtime-Function-XRay-Error-Cause: " + "x".repeat(1 << 20);
         assertThat(new Client()
                         .send(result(event, "error"), "{}", stackTrace)
                         .read()

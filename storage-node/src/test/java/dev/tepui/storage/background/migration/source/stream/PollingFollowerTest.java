@@ -25,6 +25,7 @@ class PollingFollowerTest {
         migration.start();
         migration.stepFor(10_000);
         source.write(0, false);
+        migration.follower.await(source.nowMillis);
 
         assertThat(migration.drain()).isLessThan(3_000);
 
@@ -82,6 +83,7 @@ class PollingFollowerTest {
         assertThat(migration.batch.caughtUpMillis()).isLessThan(from);
 
         source.expires = true;
+        migration.follower.await(source.nowMillis + 7_000);
         deleteFor(10_000);
 
         assertThat(migration.batch.caughtUpMillis()).isGreaterThan(source.nowMillis - 3_000);
