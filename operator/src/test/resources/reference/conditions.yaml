@@ -519,3 +519,9 @@ events:
     type: Warning
     object: Secret
     meaning: The Secret does not contain a usable client access key.
+  TableWithoutResource:
+    type: Warning
+    object: StoragePool
+    meaning: >-
+      The pool has tables that no Table resource describes, so kubectl does not list them. The message names them and
+      says how to adopt or delete them.

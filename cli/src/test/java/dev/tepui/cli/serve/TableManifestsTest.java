@@ -95,9 +95,10 @@ class TableManifestsTest {
                         .getFirst()
                         .json())
                 .isEqualTo(expected);
-        assertThat(read("{\"Table\": {" + keys + """
-                        "TableStatus": "ACTIVE", "ItemCount": 3, "BillingModeSummary": {"BillingMode": "PAY_PER_REQUEST"},
-                        "ProvisionedThroughput": {"NumberOfDecreasesToday": 0, "ReadCapacityUnits": 0}}}""").getFirst().json()).isEqualTo(expected);
+        String described = "{\"Table\": {" + keys + """
+                "TableStatus": "ACTIVE", "ItemCount": 3, "BillingModeSummary": {"BillingMode": "PAY_PER_REQUEST"},
+                "ProvisionedThroughput": {"NumberOfDecreasesToday": 0, "ReadCapacityUnits": 0}}}""";
+        assertThat(read(described).getFirst().json()).isEqualTo(expected);
         assertThat(notices).isEmpty();
     }
 

@@ -128,7 +128,8 @@ final class ReshardedStream {
         shard.records.add(record);
         shard.readableMillis.add(refreshedMillis + recordDelayMillis);
         ((ObjectNode) record.get("dynamodb")).put("SequenceNumber", sequence(shard.records.size()));
-        if (random.nextInt(RECORDS_PER_SHARD) == 0) {
+        // A closed shard would reveal that records are outstanding, and the cutover would wait for them.
+        if (recordDelayMillis == 0 && random.nextInt(RECORDS_PER_SHARD) == 0) {
             close(shard);
         }
     }

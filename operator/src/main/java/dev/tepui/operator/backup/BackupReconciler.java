@@ -134,7 +134,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
             LOG.infof(
                     "skipping a Backup in a terminating namespace namespace=%s name=%s",
                     backup.getMetadata().getNamespace(), backup.getMetadata().getName());
-            return ErrorStatusUpdateControl.noStatusUpdate();
+            return TerminatingNamespace.withoutRetry();
         }
         LOG.errorf(
                 failure,

@@ -127,15 +127,16 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
     @Override
     public ErrorStatusUpdateControl<BackupSchedule> updateErrorStatus(
             BackupSchedule schedule, Context<BackupSchedule> context, Exception failure) {
-        if (!TerminatingNamespace.isReasonOf(failure)) {
-            LOG.errorf(
-                    failure,
-                    "cannot reconcile a BackupSchedule namespace=%s name=%s",
-                    schedule.getMetadata().getNamespace(),
-                    schedule.getMetadata().getName());
-            String message = FailureText.ofReconciliation(failure);
-            statusApplier.write(schedule, ScheduleStatusOf.failed(schedule, message, clock.instant()), context);
+        if (TerminatingNamespace.isReasonOf(failure)) {
+            return TerminatingNamespace.withoutRetry();
         }
+        LOG.errorf(
+                failure,
+                "cannot reconcile a BackupSchedule namespace=%s name=%s",
+                schedule.getMetadata().getNamespace(),
+                schedule.getMetadata().getName());
+        String message = FailureText.ofReconciliation(failure);
+        statusApplier.write(schedule, ScheduleStatusOf.failed(schedule, message, clock.instant()), context);
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 

@@ -70,13 +70,14 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
     @Override
     public ErrorStatusUpdateControl<StoragePool> updateErrorStatus(
             StoragePool pool, Context<StoragePool> context, Exception failure) {
-        if (!TerminatingNamespace.isReasonOf(failure)) {
-            LOG.errorf(
-                    failure,
-                    "cannot reconcile the backups of a pool namespace=%s pool=%s",
-                    pool.getMetadata().getNamespace(),
-                    pool.getMetadata().getName());
+        if (TerminatingNamespace.isReasonOf(failure)) {
+            return TerminatingNamespace.withoutRetry();
         }
+        LOG.errorf(
+                failure,
+                "cannot reconcile the backups of a pool namespace=%s pool=%s",
+                pool.getMetadata().getNamespace(),
+                pool.getMetadata().getName());
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 

@@ -1,8 +1,10 @@
 package dev.tepui.operator.observe;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +23,13 @@ public final class TerminatingNamespace {
                 .map(cause -> ((KubernetesClientException) cause).getStatus())
                 .flatMap(TerminatingNamespace::causes)
                 .anyMatch(cause -> NAMESPACE_TERMINATING.equals(cause.getReason()));
+    }
+
+    /**
+     * Ends a reconciliation that failed for this reason. A retry would fail too, and the SDK would log each failure.
+     */
+    public static <T extends HasMetadata> ErrorStatusUpdateControl<T> withoutRetry() {
+        return ErrorStatusUpdateControl.<T>noStatusUpdate().withNoRetry();
     }
 
     private static Stream<StatusCause> causes(Status status) {

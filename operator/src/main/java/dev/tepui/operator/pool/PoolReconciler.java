@@ -229,7 +229,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             LOG.infof(
                     "skipping a StoragePool in a terminating namespace namespace=%s pool=%s",
                     pool.getMetadata().getNamespace(), pool.getMetadata().getName());
-            return ErrorStatusUpdateControl.noStatusUpdate();
+            return TerminatingNamespace.withoutRetry();
         }
         LOG.errorf(
                 failure,

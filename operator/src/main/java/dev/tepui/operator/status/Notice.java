@@ -78,6 +78,7 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.TABLE_NOT_FOUND,
                     ConditionReason.BACKUP_FAILING,
                     ConditionReason.BACKUP_DELETED,
+                    ConditionReason.BACKUP_DAMAGED,
                     ConditionReason.INVALID_SCHEDULE,
                     ConditionReason.VERIFICATION_FAILED,
                     ConditionReason.RECONCILE_ERROR)

@@ -20,7 +20,7 @@ public final class RecoveryWindowChange {
     public static boolean isLikely(TableStatus status, Optional<StoragePool> pool, Instant now) {
         Optional<String> switched =
                 Optional.ofNullable(status.getRestoreInPlace()).map(RestoreInPlaceStatus::switchDateTime);
-        Optional<String> recovered = pool.map(StoragePool::getStatus)
+        Optional<String> recovered = pool.map(found -> found.getStatus())
                 .filter(known -> known.getRecoveryEpoch() != null)
                 .flatMap(known -> Conditions.find(known.getConditions(), ConditionType.READY))
                 .map(Condition::getLastTransitionTime);

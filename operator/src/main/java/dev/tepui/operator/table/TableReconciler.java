@@ -226,7 +226,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             LOG.infof(
                     "skipping a Table in a terminating namespace namespace=%s name=%s",
                     table.getMetadata().getNamespace(), table.getMetadata().getName());
-            return ErrorStatusUpdateControl.noStatusUpdate();
+            return TerminatingNamespace.withoutRetry();
         }
         LOG.errorf(
                 failure,

@@ -7,14 +7,17 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.TableState;
+import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.status.UnclaimedTables;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -37,6 +40,11 @@ public class UnclaimedTablesReconciler implements Reconciler<StoragePool> {
         this.observer = observer;
         this.statusApplier = new StatusApplier(clock);
         this.settings = settings;
+    }
+
+    @Override
+    public List<EventSource<?, StoragePool>> prepareEventSources(EventSourceContext<StoragePool> context) {
+        return List.of(new RecreatedResources<>(context));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.group.encryption.PoolSecret;
+import dev.tepui.storage.model.policy.PolicyText;
 import dev.tepui.storage.node.NodeInProcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -124,7 +125,7 @@ class StoredDataTest {
     /** Checks that the response equals the recorded one, before or after the later writes. */
     private static void assertResponse(Client client, JsonObject question, boolean afterwards) {
         JsonObject response = client.ask(question.getString("operation"), question.getJsonObject("request"));
-        JsonObject before = withSortedAttributes(question.getJsonObject("answer"));
+        JsonObject before = asReturnedToday(question.getJsonObject("answer"));
         if (!afterwards) {
             assertThat(response).as(question::encode).isEqualTo(before);
         } else if (question.containsKey("more")) {
@@ -132,12 +133,12 @@ class StoredDataTest {
         } else {
             assertThat(withoutSizes(response))
                     .as(question::encode)
-                    .isEqualTo(withoutSizes(withSortedAttributes(question.getJsonObject("afterwards", before))));
+                    .isEqualTo(withoutSizes(asReturnedToday(question.getJsonObject("afterwards", before))));
         }
     }
 
-    /** Versions before 13 listed a table's attribute definitions in the order of the request, unlike DynamoDB. */
-    private static JsonObject withSortedAttributes(JsonObject recorded) {
+    /** Unlike DynamoDB, versions before 13 returned attribute definitions and policies as they were requested. */
+    private static JsonObject asReturnedToday(JsonObject recorded) {
         JsonObject response = recorded.copy();
         JsonObject table = response.getJsonObject("Table");
         if (table != null) {
@@ -145,6 +146,9 @@ class StoredDataTest {
                     .sorted(Comparator.comparing(attribute -> attribute.getString("AttributeName")))
                     .toList();
             table.put("AttributeDefinitions", new JsonArray(sorted));
+        }
+        if (response.containsKey("Policy")) {
+            response.put("Policy", PolicyText.canonical(response.getString("Policy")));
         }
         return response;
     }
