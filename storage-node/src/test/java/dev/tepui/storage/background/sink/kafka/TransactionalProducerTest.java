@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -37,7 +38,7 @@ class TransactionalProducerTest {
     /** Without a limit, the client would allocate 336 MiB for this TLS alert, and wait for the remaining bytes. */
     @ParameterizedTest
     @ValueSource(strings = {"PLAINTEXT", "SASL_PLAINTEXT"})
-    @Timeout(30)
+    @Timeout(120)
     void shouldDisconnectFromAServerThatAnnouncesAnOversizedResponse(String protocol) throws Exception {
         Map<String, String> secret = protocol.equals("PLAINTEXT")
                 ? Map.of("security.protocol", protocol)
@@ -46,9 +47,9 @@ class TransactionalProducerTest {
                 TopicWriter producer = producer(server, secret, 600);
                 ExecutorService thread = Executors.newSingleThreadExecutor()) {
             var unused = thread.submit(() -> producer.initialize("orders"));
-            server.setSoTimeout(20_000);
+            server.setSoTimeout(60_000);
             try (Socket client = server.accept()) {
-                client.setSoTimeout(8_000);
+                client.setSoTimeout(60_000);
                 DataInputStream requests = new DataInputStream(client.getInputStream());
                 requests.skipNBytes(requests.readInt());
 
@@ -75,7 +76,10 @@ class TransactionalProducerTest {
                 Kafka.Format.DYNAMODB,
                 Kafka.Compression.NONE,
                 null);
-        return new TransactionalProducer(
-                new TopicWriter.Settings(target, "id", timeoutSeconds, SecuritySettings.of(secret)));
+        Map<String, String> settings = new HashMap<>(SecuritySettings.of(secret));
+        // Otherwise the client would close any connection that is not ready after about ten seconds.
+        settings.put("socket.connection.setup.timeout.ms", "600000");
+        settings.put("socket.connection.setup.timeout.max.ms", "600000");
+        return new TransactionalProducer(new TopicWriter.Settings(target, "id", timeoutSeconds, settings));
     }
 }
