@@ -2,6 +2,9 @@ package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.project.ProjectFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +21,11 @@ final class AotCache {
     static List<String> train(ProjectFiles project, Path work) {
         if (Runtime.version().feature() < FIRST_JDK) {
             return List.of();
+        }
+        try {
+            Files.createDirectories(work);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         Path cache = work.resolve("storage-node.aot");
         Path log = work.resolve("training.log");

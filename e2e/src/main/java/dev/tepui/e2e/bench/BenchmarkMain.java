@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  *   <li>{@code full} compares Tepui with other systems;
  *   <li>{@code targets}, or its alias {@code aims}, does so only for workloads that have a performance target;
  *   <li>{@code peers} and {@code peers-long} compare Tepui with etcd and dynalite;
+ *   <li>{@code variants} compares three members with etcd and with the {@link Variant}s in {@code VARIANTS};
  *   <li>{@code flat} compares tables of different sizes;
  *   <li>{@code transactions} compares transactions with single writes;
  *   <li>{@code deliveries} compares writes with and without change consumers;
@@ -62,7 +63,7 @@ public final class BenchmarkMain {
     static String run(Targets targets, Size size) throws IOException {
         return switch (size.subject()) {
             case SYSTEMS, TARGETS -> new Comparison(targets, size).run();
-            case PEERS -> new PeerComparison(targets, size).run();
+            case PEERS, VARIANTS -> new PeerComparison(targets, size).run();
             case DELIVERIES -> new WriteCosts(size).run(targets);
             case SINKS -> SinkCosts.run(targets, size);
             case ITEMS -> new TableSizeScaling(size).run(targets.tepui(1));

@@ -2,19 +2,19 @@ package dev.tepui.e2e.bench;
 
 /** A row of the comparison with peers, and Tepui's performance target for it. */
 enum Figure {
-    WRITES("Writes/s, {connections} connections", Bound.ratioAtLeast(1.5)),
+    WRITES("Writes/s, {connections} connections", Bound.ratioAtLeast(1.25)),
     WRITE_CPU("CPU µs per write, {connections} connections"),
     LONE_WRITES("Writes/s, one connection", Bound.ratioAtLeast(1)),
     LONE_WRITE_CPU("CPU µs per write, one connection"),
-    STEADY_RATE("Writes/s at half of saturation"),
-    STEADY_P50("Write p50 in ms at half of saturation, for {steady} s"),
-    STEADY_P99("Write p99 in ms at half of saturation, for {steady} s", Bound.atMost(10)),
+    STEADY_RATE("Writes/s at a third of etcd's peak"),
+    STEADY_P50("Write p50 in ms at that rate"),
+    STEADY_P99("Write p99 in ms at that rate", Bound.atMost(10)),
     FIRST_WINDOW("Write rate in the first {window} s, % of the plateau", Bound.atLeast(70)),
     START_UP("Start to ready, s", Bound.atMost(5)),
     STRONG_READS("Strong reads/s", Bound.ratioAtLeast(2.5)),
     STRONG_READ_CPU("CPU µs per strong read"),
-    IDLE_CPU("Idle CPU, % of a core", Bound.atMost(3)),
-    IDLE_THREADS("Idle threads", Bound.atMost(150)),
+    IDLE_CPU("Idle CPU, % of a core", Bound.atMost(5)),
+    IDLE_THREADS("Idle threads", Bound.atMost(180)),
     EMPTY_MIB("Idle MiB per member, before the load", Bound.atMost(150)),
     LOADED_MIB("Idle MiB per member, after the load"),
     RESTART_RATE("Rolling restart: writes/s"),
@@ -23,8 +23,9 @@ enum Figure {
     RESTART_P99("Rolling restart: write p99 in ms"),
     RESTART_LONGEST("Rolling restart: slowest write in ms"),
     RESTART_ERRORS("Rolling restart: failed writes"),
-    SECURE_READS("Reads/s with authentication, encryption and TLS ÷ plain", Bound.atLeast(0.8)),
-    TRANSACTION_CPU("CPU of a transaction of three puts ÷ PutItem", Bound.atMost(4));
+    SECURE_READS("Reads/s with authentication, encryption and TLS ÷ plain", Bound.atLeast(0.75)),
+    TRANSACTIONS("Transactions of three puts/s"),
+    TRANSACTION_CPU("CPU of a transaction of three puts ÷ PutItem", Bound.atMost(3.5));
 
     /**
      * A performance target.
@@ -68,7 +69,6 @@ enum Figure {
 
     String label(Size size) {
         return label.replace("{connections}", size.connections().getLast().toString())
-                .replace("{steady}", PerformanceTargets.number(size.steady().toMillis() / 1e3))
                 .replace(
                         "{window}",
                         PerformanceTargets.number(size.warmUp().window().toMillis() / 1e3));

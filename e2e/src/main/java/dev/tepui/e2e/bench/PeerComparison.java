@@ -7,23 +7,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares three members with etcd and one member with dynalite, and measures a secure pool for docs/sizing.md. One
- * system runs at a time.
+ * Compares three members with etcd and with variants of Tepui in an {@link AlternatingRun}. It then compares one member
+ * with dynalite, and measures a secure pool for docs/sizing.md.
  */
 final class PeerComparison {
     /**
      * The longest warm-ups, as multiples of the duration of a measurement. A workload needs longer the more code the
-     * JIT has to compile for it. Together they keep {@link Size#PEERS} under 20 minutes.
+     * JIT has to compile for it.
      */
-    private static final int BRIEF = 1;
+    private static final int BRIEF = 2;
 
-    private static final int SHORT = 2;
-    private static final int READS = 3;
-    private static final int TRANSACTIONS = 6;
-    private static final int SECURE_WRITES = 10;
+    private static final int SHORT = 4;
+    private static final int READS = 6;
+    private static final int TRANSACTIONS = 8;
+    private static final int SECURE_WRITES = 20;
 
     /** The length of etcd's warm-up curve. It has no JIT compiler. */
-    private static final int ETCD_WINDOWS = 3;
+    private static final int ETCD_WINDOWS = 1;
 
     private final Targets targets;
     private final Size size;
@@ -34,8 +34,7 @@ final class PeerComparison {
     private final PeerReport report;
     private final List<Exception> failures = new ArrayList<>();
 
-    /** The eventually consistent reads of the plain pool; null until they are measured. */
-    private Measurement plainReads;
+    private final List<Contender> contenders = new ArrayList<>();
 
     PeerComparison(Targets targets, Size size) {
         this.targets = targets;
@@ -52,11 +51,26 @@ final class PeerComparison {
      * still measured, and the incomplete report is printed before the failure is thrown.
      */
     String run() throws IOException {
-        attempt(EtcdCluster.NAME, this::measureEtcd);
-        attempt(Targets.THREE_MEMBERS, this::measurePlainPool);
-        attempt("the secure pool", this::measureSecurePool);
-        attempt(Targets.ONE_MEMBER, () -> measureSingleProcess(targets.tepui(1), report.oneMember, SHORT));
-        attempt(Targets.DYNALITE, () -> measureSingleProcess(targets.dynalite(), report.dynalite, BRIEF));
+        try {
+            attempt(EtcdCluster.NAME, this::startEtcd);
+            attempt(Targets.THREE_MEMBERS, () -> startPool(targets.variant(""), report.tepui));
+            for (Variant variant : targets.variants()) {
+                attempt(variant.name(), () -> startPool(variant, report.addVariant(variant.name())));
+            }
+            attempt("the alternating run", () -> new AlternatingRun(contenders, size).run());
+            if (size.subject() == Size.Subject.PEERS) {
+                attempt("the secure pool", this::measureSecurePool);
+            }
+            while (!contenders.isEmpty()) {
+                attempt("a rolling restart", () -> restartAndClose(contenders.removeFirst()));
+            }
+        } finally {
+            contenders.forEach(Contender::close);
+        }
+        if (size.subject() == Size.Subject.PEERS) {
+            attempt(Targets.ONE_MEMBER, () -> measureSingleProcess(targets.tepui(1), report.oneMember, SHORT));
+            attempt(Targets.DYNALITE, () -> measureSingleProcess(targets.dynalite(), report.dynalite, BRIEF));
+        }
         if (!failures.isEmpty()) {
             System.out.println(report.markdown());
             IOException incomplete = new IOException("the comparison is incomplete", failures.getFirst());
@@ -82,61 +96,88 @@ final class PeerComparison {
         }
     }
 
-    private void measureEtcd() throws IOException {
+    private void startEtcd() throws IOException {
         Path binary = EtcdCluster.binary();
         report.addNote(EtcdCluster.version(binary));
-        Requests write = EtcdRequests.put(customers);
-        Requests read = EtcdRequests.get(customers);
-        try (ReplicatedTarget cluster = targets.etcd(binary)) {
-            PeerRun run = new PeerRun(cluster.target(), size, report.etcd);
-            run.measureWritesFromStart(write, Math.min(windows, ETCD_WINDOWS));
-            run.measureStrongReads(write, read, BRIEF);
-            run.measureIdleUsage();
-            run.measureRollingRestart(cluster, write);
-            run.readBack(read);
-        }
+        ReplicatedTarget cluster = targets.etcd(binary);
+        Contender.Client client = new Contender.Client(EtcdRequests.put(customers), EtcdRequests.get(customers), null);
+        warmUp(cluster, client, report.etcd, run -> {
+            run.measureWritesFromStart(client.put(), Math.min(windows, ETCD_WINDOWS));
+            run.fill(client.put(), client.getStrong());
+        });
     }
 
-    private void measurePlainPool() throws IOException {
-        try (ReplicatedTarget pool = targets.restartableTepui()) {
+    private void startPool(Variant variant, PeerResults results) throws IOException {
+        ReplicatedTarget pool = targets.restartableTepui(variant);
+        Workload transact = Workload.transact(customers);
+        Contender.Client client = new Contender.Client(put, getStrong, transact);
+        warmUp(pool, client, results, run -> {
             new DatasetLoader(pool.target()).create(customers);
-            PeerRun run = new PeerRun(pool.target(), size, report.tepui);
-            Measurement writes = run.measureWritesFromStart(put, windows);
-            run.measureStrongReads(put, getStrong, READS);
-            plainReads = run.saturate(SecurityLevel.client(Workload.getEventual(customers)), READS);
-            Measurement transactions = run.saturate(Workload.transact(customers), TRANSACTIONS);
-            report.tepui.put(Figure.TRANSACTION_CPU, transactions.cpuMicrosPerRequest() / writes.cpuMicrosPerRequest());
-            run.measureIdleUsage();
-            run.measureRollingRestart(pool, put);
-            run.readBack(getStrong);
+            run.measureWritesFromStart(put, windows);
+            run.fill(put, getStrong);
+            run.saturate(getStrong, READS);
+            run.saturate(transact, TRANSACTIONS);
+        });
+    }
+
+    @FunctionalInterface
+    private interface Preparation {
+        void run(PeerRun run) throws IOException;
+    }
+
+    /** Prepares a system and adds it to the contenders, or stops it if that fails. */
+    private void warmUp(ReplicatedTarget cluster, Contender.Client client, PeerResults results, Preparation preparation)
+            throws IOException {
+        try {
+            preparation.run(new PeerRun(cluster.target(), size, results));
+        } catch (IOException | RuntimeException failure) {
+            cluster.close();
+            throw failure;
+        }
+        contenders.add(new Contender(cluster, client, size.measured(), results));
+    }
+
+    private void restartAndClose(Contender contender) throws IOException {
+        try (contender) {
+            PeerRun run = new PeerRun(contender.target(), size, contender.results());
+            run.measureRollingRestart(contender.release(), contender.client().put());
+            run.readBack(contender.client().getStrong());
         }
     }
 
-    /** Runs the workloads in the same order as on the plain pool, so that the JIT has seen the same requests. */
     private void measureSecurePool() throws IOException {
         Dataset orders = Dataset.orders(size.items().getFirst()).named("peer-orders");
-        try (Target pool = targets.tepui(SecurityLevel.TLS)) {
+        Contender plain = contenders.stream()
+                .filter(contender -> contender.results() == report.tepui)
+                .findFirst()
+                .orElseThrow(() -> new IOException("the plain pool is not running"));
+        Workload get = SecurityLevel.client(Workload.getEventual(customers));
+        plain.takeTurn(() -> new PeerRun(plain.target(), size, report.tepui).saturate(get, READS));
+        Target pool = targets.tepui(SecurityLevel.TLS);
+        Contender.Client client =
+                new Contender.Client(SecurityLevel.client(put), SecurityLevel.client(getStrong), null);
+        warmUp(new ReplicatedTarget(pool, null), client, report.tepui, run -> {
             DatasetLoader loader = new DatasetLoader(pool, SecurityLevel::client);
             for (Dataset data : List.of(customers, orders)) {
                 loader.create(data);
                 loader.fill(data, 0);
             }
-            PeerRun run = new PeerRun(pool, size, report.tepui);
-            measureForSizing(run, put, SECURE_WRITES);
-            measureForSizing(run, getStrong, READS);
-            Measurement reads = measureForSizing(run, Workload.getEventual(customers), READS);
-            if (plainReads != null) {
-                report.tepui.put(Figure.SECURE_READS, reads.perSecond() / plainReads.perSecond());
+            report.addSizing(run.saturate(client.put(), SECURE_WRITES));
+            report.addSizing(run.saturate(client.getStrong(), READS));
+            report.addSizing(run.saturate(get, READS));
+            report.addSizing(run.saturate(SecurityLevel.client(Workload.batchGet(customers)), SHORT));
+            report.addSizing(run.saturate(SecurityLevel.client(Workload.query(orders)), SHORT));
+        });
+        try (Contender secure = contenders.removeLast()) {
+            Load saturation = Load.closed(size.connections().getLast(), size.measured());
+            for (int round = 0; round < AlternatingRun.ROUNDS; round++) {
+                double plainRate =
+                        plain.takeTurn(() -> plain.measure(get, saturation)).perSecond();
+                double secureRate =
+                        secure.takeTurn(() -> secure.measure(get, saturation)).perSecond();
+                report.tepui.put(Figure.SECURE_READS, secureRate / plainRate);
             }
-            measureForSizing(run, Workload.batchGet(customers), SHORT);
-            measureForSizing(run, Workload.query(orders), SHORT);
         }
-    }
-
-    private Measurement measureForSizing(PeerRun run, Workload workload, int warmUp) throws IOException {
-        Measurement measurement = run.saturate(SecurityLevel.client(workload), warmUp);
-        report.addSizing(measurement);
-        return measurement;
     }
 
     private void measureSingleProcess(Target target, PeerResults results, int warmUp) throws IOException {

@@ -3,6 +3,7 @@ package dev.tepui.e2e.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Collects the results of the comparison with peers and renders them as Markdown. A missing figure is left blank. */
 final class PeerReport {
@@ -15,6 +16,7 @@ final class PeerReport {
     final PeerResults dynalite;
 
     private final Size size;
+    private final List<PeerResults> variants = new ArrayList<>();
     private final List<Measurement> sizing = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
@@ -24,6 +26,12 @@ final class PeerReport {
         etcd = new PeerResults(EtcdCluster.NAME, size);
         oneMember = new PeerResults(Targets.ONE_MEMBER, size);
         dynalite = new PeerResults(Targets.DYNALITE, size);
+    }
+
+    /** Adds a column for another build or other settings of Tepui. */
+    PeerResults addVariant(String name) {
+        variants.add(new PeerResults(name, size));
+        return variants.getLast();
     }
 
     /** Adds a workload of the secure pool. */
@@ -45,6 +53,7 @@ final class PeerReport {
         for (Figure figure : Figure.values()) {
             text.append(comparison(figure, tepui, etcd)).append(verdict(figure));
         }
+        variants.forEach(variant -> appendVariant(text, variant));
         text.append("\n| writes/s after the start, until s | Tepui | etcd |\n|---:|---:|---:|\n");
         for (int i = 0; i < Math.max(tepui.curve().size(), etcd.curve().size()); i++) {
             String end = PerformanceTargets.number(size.warmUp().window().toMillis() * (i + 1) / 1e3);
@@ -57,6 +66,15 @@ final class PeerReport {
         text.append('\n');
         notes.forEach(note -> text.append("- ").append(note).append('\n'));
         return text.toString();
+    }
+
+    private void appendVariant(StringBuilder text, PeerResults variant) {
+        text.append("\n| three members | Tepui | ").append(variant.system()).append(" | Tepui ÷ variant |\n");
+        text.append("|---|---:|---:|---:|\n");
+        Stream.of(Figure.values())
+                .filter(figure -> variant.get(figure).isPresent())
+                .forEach(figure ->
+                        text.append(comparison(figure, tepui, variant)).append('\n'));
     }
 
     private String comparison(Figure figure, PeerResults ours, PeerResults peer) {

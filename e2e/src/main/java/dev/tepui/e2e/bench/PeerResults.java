@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The figures of one system in the comparison with peers. Each is printed to standard error when it is added. */
+/** The figures of one system in the comparison with peers. Each value is printed to standard error when it is added. */
 final class PeerResults {
     private final String system;
     private final Size size;
-    private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+    private final Map<Figure, List<Double>> figures = new EnumMap<>(Figure.class);
     private final List<Double> curve = new ArrayList<>();
 
     PeerResults(String system, Size size) {
@@ -18,13 +18,24 @@ final class PeerResults {
         this.size = size;
     }
 
+    String system() {
+        return system;
+    }
+
+    void put(Measurement measurement, Figure rate, Figure cpu) {
+        put(rate, measurement.perSecond());
+        put(cpu, measurement.cpuMicrosPerRequest());
+    }
+
     void put(Figure figure, double value) {
-        figures.put(figure, value);
+        figures.computeIfAbsent(figure, key -> new ArrayList<>()).add(value);
         System.err.printf("%s, %s: %s%n", system, figure.label(size), PerformanceTargets.number(value));
     }
 
+    /** Returns the median of a figure's values. */
     Optional<Double> get(Figure figure) {
-        return Optional.ofNullable(figures.get(figure));
+        List<Double> values = figures.getOrDefault(figure, List.of());
+        return values.stream().sorted().skip(values.size() / 2).findFirst();
     }
 
     /** Adds the write rate of the next window of the warm-up curve. */

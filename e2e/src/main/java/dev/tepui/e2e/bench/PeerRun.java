@@ -4,7 +4,6 @@ import dev.tepui.e2e.process.ProcessUsage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * The measurements that Tepui and its peers have in common, on one running target. Connections are distributed over all
@@ -35,8 +34,8 @@ final class PeerRun {
         this.connections = size.connections().getLast();
     }
 
-    /** Measures the writes of a target that has just started: the warm-up curve, the plateau and the latency. */
-    Measurement measureWritesFromStart(Requests put, long windows) throws IOException {
+    /** Measures the start and the warm-up curve of a target that has just started. */
+    void measureWritesFromStart(Requests put, long windows) throws IOException {
         results.put(Figure.START_UP, target.startUp().toMillis() / 1e3);
         ProcessUsage empty = target.usage();
         results.put(
@@ -48,40 +47,26 @@ final class PeerRun {
                     .run(Load.closed(connections, size.warmUp().window()))
                     .perSecond());
         }
-        Measurement plateau = Measurement.of(target, put, generator, Load.closed(connections, size.measured()));
-        put(plateau, Figure.WRITES, Figure.WRITE_CPU);
-        results.put(Figure.FIRST_WINDOW, 100 * results.curve().getFirst() / plateau.perSecond());
-        put(oneConnection(put), Figure.LONE_WRITES, Figure.LONE_WRITE_CPU);
-        Load half = Load.paced(connections, size.steady(), plateau.perSecond() / 2);
-        Measurement steady = Measurement.of(target, put, generator, half);
-        results.put(Figure.STEADY_RATE, steady.perSecond());
-        results.put(Figure.STEADY_P50, steady.p50Millis());
-        results.put(Figure.STEADY_P99, steady.p99Millis());
-        return plateau;
-    }
-
-    /** Connects to each member for an equal share of the time. */
-    private Measurement oneConnection(Requests put) throws IOException {
-        List<InetSocketAddress> addresses = target.addresses();
-        Load share = Load.closed(1, size.measured().dividedBy(addresses.size()));
-        Measurement sum = null;
-        for (InetSocketAddress address : addresses) {
-            Measurement part = Measurement.of(target, put, new LoadGenerator(address, put, 0), share);
-            sum = sum == null ? part : sum.plus(part);
-        }
-        return sum;
+        results.put(
+                Figure.FIRST_WINDOW,
+                100 * results.curve().getFirst() / results.curve().getLast());
     }
 
     /** Measures the write throughput after a warm-up; see {@link #saturate}. */
     void measureWrites(Requests put, int warmUp) throws IOException {
-        put(saturate(put, warmUp), Figure.WRITES, Figure.WRITE_CPU);
+        results.put(saturate(put, warmUp), Figure.WRITES, Figure.WRITE_CPU);
     }
 
-    /** Writes every key, so that no read misses, and measures the read throughput; see {@link #saturate}. */
+    /** Measures the read throughput; see {@link #saturate}. */
     void measureStrongReads(Requests put, Requests get, int warmUp) throws IOException {
+        fill(put, get);
+        results.put(saturate(get, warmUp), Figure.STRONG_READS, Figure.STRONG_READ_CPU);
+    }
+
+    /** Writes every key, so that no read misses. */
+    void fill(Requests put, Requests get) throws IOException {
         new LoadGenerator(target::addresses, put, 0).run(Load.of(size.items().getFirst(), connections, FILLED_WITHIN));
         readBack(get);
-        put(saturate(get, warmUp), Figure.STRONG_READS, Figure.STRONG_READ_CPU);
     }
 
     /** Throws unless every member returns the values of a sample of the keys. */
@@ -111,16 +96,9 @@ final class PeerRun {
         return Measurement.of(target, requests, generator, Load.closed(connections, size.measured()));
     }
 
-    void measureIdleUsage() throws IOException {
-        IdleUsage idle = IdleUsage.of(target, size.measured());
-        results.put(Figure.IDLE_CPU, idle.cpuPercent());
-        results.put(Figure.IDLE_THREADS, idle.threads());
-        results.put(Figure.LOADED_MIB, idle.residentKib() / 1024.0);
-    }
-
     /** Must be the last measurement, because it replaces the target's processes. */
     void measureRollingRestart(ReplicatedTarget cluster, Requests put) throws IOException {
-        Duration pause = size.measured().dividedBy(target.addresses().size());
+        Duration pause = size.measured();
         double rate = Math.min(
                 RESTART_RATE, RESTART_SHARE * results.get(Figure.WRITES).orElseThrow());
         results.put(Figure.RESTART_RATE, rate);
@@ -131,10 +109,5 @@ final class PeerRun {
         results.put(Figure.RESTART_P99, writes.p99Millis());
         results.put(Figure.RESTART_LONGEST, writes.longestMillis());
         results.put(Figure.RESTART_ERRORS, result.refused());
-    }
-
-    private void put(Measurement measurement, Figure rate, Figure cpu) {
-        results.put(rate, measurement.perSecond());
-        results.put(cpu, measurement.cpuMicrosPerRequest());
     }
 }

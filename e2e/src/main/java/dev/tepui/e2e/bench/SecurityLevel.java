@@ -50,7 +50,7 @@ enum SecurityLevel {
      * Writes the files that members need into a directory, and returns the environment variables that point to them.
      */
     Map<String, String> prepare(Path directory, List<String> addresses) {
-        Map<String, String> environment = new TreeMap<>();
+        Map<String, String> environment = new TreeMap<>(Map.of("TEPUI_GROUPS", "1"));
         if (compareTo(SIGNATURES) >= 0) {
             environment.put(
                     "TEPUI_ACCESS_FILE", write(directory.resolve("access.json"), """

@@ -28,6 +28,8 @@ record Size(
         TARGETS,
         /** Tepui against etcd and dynalite. */
         PEERS,
+        /** Only the three members of {@link #PEERS}: Tepui against its variants and etcd. */
+        VARIANTS,
         /** Writes with change consumers against writes without. */
         DELIVERIES,
         /** Writes with each kind of stream sink against writes without. */
@@ -94,10 +96,16 @@ record Size(
     static final Size TARGETS_SMOKE = new Size(Subject.TARGETS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
     /** Tepui against its peers. The warm-up specifies the windows and the length of the warm-up curve. */
-    static final Size PEERS = peers(Duration.ofMinutes(3), Duration.ofSeconds(9), Duration.ofSeconds(40));
+    static final Size PEERS =
+            peers(Subject.PEERS, Duration.ofSeconds(75), Duration.ofSeconds(3), Duration.ofSeconds(6));
+
+    /** Like {@link #PEERS}, without the secure pool and the single processes. */
+    static final Size VARIANTS =
+            peers(Subject.VARIANTS, Duration.ofSeconds(75), Duration.ofSeconds(3), Duration.ofSeconds(6));
 
     /** Like {@link #PEERS}, with longer warm-ups and the ten minutes of steady load that the latency target names. */
-    static final Size PEERS_LONG = peers(Duration.ofMinutes(6), Duration.ofSeconds(30), Duration.ofMinutes(10));
+    static final Size PEERS_LONG =
+            peers(Subject.PEERS, Duration.ofMinutes(6), Duration.ofSeconds(10), Duration.ofSeconds(200));
 
     /** Smoke test of {@link #PEERS}. */
     static final Size PEERS_SMOKE = new Size(
@@ -214,10 +222,9 @@ record Size(
     /** Smoke test of {@link #GRAPH}. */
     static final Size GRAPH_SMOKE = new Size(Subject.GRAPH, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
-    private static Size peers(Duration curve, Duration measured, Duration steady) {
+    private static Size peers(Subject subject, Duration curve, Duration measured, Duration steady) {
         WarmUp warmUp = new WarmUp(Duration.ofSeconds(15), curve);
-        return new Size(
-                Subject.PEERS, warmUp, measured, steady, List.of(Comparison.MOST_CONNECTIONS), List.of(10_000L));
+        return new Size(subject, warmUp, measured, steady, List.of(Comparison.MOST_CONNECTIONS), List.of(10_000L));
     }
 
     private static Size vectors(Long... items) {
@@ -233,6 +240,7 @@ record Size(
             case "targets", "aims" -> TARGETS;
             case "targets-smoke", "aims-smoke" -> TARGETS_SMOKE;
             case "peers" -> PEERS;
+            case "variants" -> VARIANTS;
             case "peers-long" -> PEERS_LONG;
             case "peers-smoke" -> PEERS_SMOKE;
             case "deliveries" -> DELIVERIES;
@@ -262,8 +270,8 @@ record Size(
             case "graph-smoke" -> GRAPH_SMOKE;
             default ->
                 throw new IllegalArgumentException(
-                        "unknown SIZE " + name + "; use full, smoke, vectors-fewer, peers-long, or one of peers,"
-                                + " targets, flat, transactions, deliveries, sinks, freshness, backups, bulk,"
+                        "unknown SIZE " + name + "; use full, smoke, vectors-fewer, peers-long, variants, or one of"
+                                + " peers, targets, flat, transactions, deliveries, sinks, freshness, backups, bulk,"
                                 + " security, global, dax, vectors and graph, optionally with the suffix -smoke");
         };
     }

@@ -41,7 +41,8 @@ final class Targets implements AutoCloseable {
     private final Path work;
     private final boolean shares;
     private final Map<String, Target> shared = new HashMap<>();
-    private List<String> memberOptions;
+    private final Map<ProjectFiles, List<String>> memberOptions = new HashMap<>();
+    private int restartablePools;
 
     private Targets(ProjectFiles project, Path work, boolean shares) {
         this.project = project;
@@ -81,10 +82,26 @@ final class Targets implements AutoCloseable {
 
     /** Members that are measured start with an AOT cache, as in the image. */
     private List<String> memberOptions() {
-        if (memberOptions == null) {
-            memberOptions = shares ? project.fastStartOptions() : AotCache.train(project, work);
-        }
-        return memberOptions;
+        return memberOptions(project);
+    }
+
+    private List<String> memberOptions(ProjectFiles checkout) {
+        Path directory = work.resolve("aot-" + memberOptions.size());
+        return memberOptions.computeIfAbsent(
+                checkout, key -> shares ? key.fastStartOptions() : AotCache.train(key, directory));
+    }
+
+    /** See {@link Variant#parse}. */
+    Variant variant(String text) {
+        return Variant.parse(text, project);
+    }
+
+    /** The variants that the environment variable {@code VARIANTS} lists, separated by spaces. */
+    List<Variant> variants() {
+        return Stream.of(System.getenv().getOrDefault("VARIANTS", "").split(" +"))
+                .filter(text -> !text.isEmpty())
+                .map(this::variant)
+                .toList();
     }
 
     /** The bare HTTP server of the storage node, which responds to each POST with the request body. */
@@ -134,11 +151,14 @@ final class Targets implements AutoCloseable {
     }
 
     /** A new pool of three members, which is never shared. The caller closes it. */
-    ReplicatedTarget restartableTepui() {
-        StandalonePool pool = StandalonePool.start(project, work.resolve("restartable"), 3, memberOptions());
+    ReplicatedTarget restartableTepui(Variant variant) {
+        List<String> options = memberOptions(variant.checkout());
+        Path directory = work.resolve("restartable-" + restartablePools++);
+        StandalonePool pool =
+                StandalonePool.start(variant.checkout(), directory, 3, options, addresses -> variant.environment());
         Target target = new Target(THREE_MEMBERS, pool.addresses(), pool.processes(), pool.startUp(), pool::close);
         return new ReplicatedTarget(target, member -> {
-            pool.restart(member, project, memberOptions());
+            pool.restart(member, variant.checkout(), options);
             pool.awaitReady(member);
         });
     }

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /**
  * A bootstrapped, ready pool whose members are local processes, one per zone. It uses fsync and the memory settings of
  * a pod, but runs without Kubernetes and the operator, so the pool creates its tables itself. Each member has its own
- * loopback address. The object store is a directory.
+ * loopback address. The object store is a directory. It has three groups unless the caller sets {@code TEPUI_GROUPS}.
  */
 public final class StandalonePool implements AutoCloseable {
     private static final int API_PORT = 8000;
@@ -125,6 +125,7 @@ public final class StandalonePool implements AutoCloseable {
         arguments.addAll(List.of("-cp", project.storageNodeClassPath(), "dev.tepui.storage.Main"));
         Map<String, String> environment = new HashMap<>(project.storageNodeEnvironment());
         environment.putAll(environment(member));
+        environment.put("TEPUI_GROUPS", "3");
         environment.put("TEPUI_PORT_LAMBDA", Integer.toString(LAMBDA_PORT));
         environment.put("TEPUI_CREDENTIALS_FILE", credentialsFile().toString());
         environment.putAll(settings.apply(members.stream().map(Member::address).toList()));

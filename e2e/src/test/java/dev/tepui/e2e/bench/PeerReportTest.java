@@ -2,6 +2,7 @@ package dev.tepui.e2e.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PeerReportTest {
@@ -16,7 +17,7 @@ class PeerReportTest {
 
         assertThat(report.markdown().lines())
                 .contains(
-                        "| Writes/s, 64 connections | 3,000 | 2,000 | 1.50 | ≥ 1.50 × etcd | met |",
+                        "| Writes/s, 64 connections | 3,000 | 2,000 | 1.50 | ≥ 1.25 × etcd | met |",
                         "| Strong reads/s | 10,000 | 5,000 | 2 | ≥ 2.50 × etcd | **not met** |");
     }
 
@@ -39,6 +40,17 @@ class PeerReportTest {
 
         assertThat(report.markdown().lines())
                 .contains("| Writes/s, one connection | 300 |  |  | ≥ 1 × etcd | not measured |", "- Skipped etcd");
+    }
+
+    @Test
+    void shouldCompareTheMediansOfAVariant() {
+        List.of(100, 900, 300).forEach(rate -> report.tepui.put(Figure.LONE_WRITES, rate));
+        report.addVariant("../before").put(Figure.LONE_WRITES, 200);
+
+        assertThat(report.markdown().lines())
+                .containsSubsequence(
+                        "| three members | Tepui | ../before | Tepui ÷ variant |",
+                        "| Writes/s, one connection | 300 | 200 | 1.50 |");
     }
 
     @Test

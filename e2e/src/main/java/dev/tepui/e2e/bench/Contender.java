@@ -1,0 +1,124 @@
+package dev.tepui.e2e.bench;
+
+import dev.tepui.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A replicated system that takes turns with others. Its processes are paused (SIGSTOP) outside its turns, so that it
+ * uses no CPU while another is measured.
+ */
+final class Contender implements AutoCloseable {
+    private static final Duration RECOVERS_WITHIN = Duration.ofMinutes(1);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private final ReplicatedTarget cluster;
+    private final Client client;
+    private final Duration settling;
+    private final PeerResults results;
+    private final Map<Requests, LoadGenerator> generators = new HashMap<>();
+
+    /**
+     * The requests of a contender.
+     *
+     * @param transact null if the system is not measured with transactions
+     */
+    record Client(Requests put, Requests getStrong, Requests transact) {}
+
+    /** Work for one turn. */
+    @FunctionalInterface
+    interface Turn<T> {
+        T run() throws IOException;
+    }
+
+    /**
+     * Takes over a running system and pauses it.
+     *
+     * @param settling the time after a pause in which elections and leadership transfers end
+     */
+    Contender(ReplicatedTarget cluster, Client client, Duration settling, PeerResults results) {
+        this.cluster = cluster;
+        this.client = client;
+        this.settling = settling;
+        this.results = results;
+        target().processes().forEach(ChildProcess::pause);
+    }
+
+    Target target() {
+        return cluster.target();
+    }
+
+    Client client() {
+        return client;
+    }
+
+    PeerResults results() {
+        return results;
+    }
+
+    /** Resumes the system, waits until every member accepts writes, does the work and pauses the system again. */
+    <T> T takeTurn(Turn<T> work) throws IOException {
+        target().processes().forEach(ChildProcess::resume);
+        try {
+            LockSupport.parkNanos(settling.toNanos());
+            for (InetSocketAddress address : target().addresses()) {
+                awaitWrite(address);
+            }
+            return work.run();
+        } finally {
+            target().processes().forEach(ChildProcess::pause);
+        }
+    }
+
+    private void awaitWrite(InetSocketAddress address) throws IOException {
+        long deadline = System.nanoTime() + RECOVERS_WITHIN.toNanos();
+        while (true) {
+            try (SequentialConnection connection =
+                    new SequentialConnection(address, client.put().connect(address))) {
+                connection.send(client.put().request(0));
+                return;
+            } catch (IOException leaderless) {
+                if (System.nanoTime() > deadline) {
+                    throw leaderless;
+                }
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        }
+    }
+
+    /** Measures a load during a turn. It continues the sequence of the earlier measurements of these requests. */
+    Measurement measure(Requests requests, Load load) throws IOException {
+        LoadGenerator generator =
+                generators.computeIfAbsent(requests, key -> new LoadGenerator(target()::addresses, key, 0));
+        return Measurement.of(target(), requests, generator, load);
+    }
+
+    /** Measures writes on one connection, which goes to each member for an equal share of the time. */
+    Measurement measureOneConnection(Duration duration) throws IOException {
+        Load share = Load.closed(1, duration.dividedBy(target().addresses().size()));
+        Measurement sum = null;
+        for (InetSocketAddress address : target().addresses()) {
+            Measurement part =
+                    Measurement.of(target(), client.put(), new LoadGenerator(address, client.put(), 0), share);
+            sum = sum == null ? part : sum.plus(part);
+        }
+        return sum;
+    }
+
+    /** Resumes the system for good, for the measurements that replace its processes. */
+    ReplicatedTarget release() throws IOException {
+        takeTurn(() -> null);
+        target().processes().forEach(ChildProcess::resume);
+        return cluster;
+    }
+
+    @Override
+    public void close() {
+        target().processes().stream().filter(ChildProcess::isAlive).forEach(ChildProcess::resume);
+        cluster.close();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.tepui.e2e.bench;
+
+import dev.tepui.e2e.project.ProjectFiles;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A build of Tepui and its settings.
+ *
+ * @param name the text from which it was parsed
+ * @param checkout a checkout whose storage node has been built
+ * @param environment the environment variables of its members
+ */
+record Variant(String name, ProjectFiles checkout, Map<String, String> environment) {
+    /** Parses {@code CHECKOUT,NAME=VALUE,…}. Each part is optional, and the checkout is relative to this one. */
+    static Variant parse(String text, ProjectFiles project) {
+        ProjectFiles checkout = project;
+        Map<String, String> environment = new HashMap<>(Map.of("TEPUI_GROUPS", "1"));
+        for (String part : text.split(",", -1)) {
+            String[] setting = part.split("=", 2);
+            if (setting.length == 2) {
+                environment.put(setting[0], setting[1]);
+            } else {
+                checkout = new ProjectFiles(project.root().resolve(part).normalize());
+            }
+        }
+        return new Variant(text, checkout, environment);
+    }
+}
