@@ -54,7 +54,6 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <bolt.version>1.6.12</bolt.version>
     <bouncycastle.version>1.83</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <checkstyle.version>14.4.0</checkstyle.version>
@@ -62,6 +61,7 @@
     <commons.compress.version>1.28.0</commons.compress.version>
     <cyclonedx.version>12.1.0</cyclonedx.version>
     <dax.client.version>2.0.10</dax.client.version>
+    <disruptor.version>3.3.7</disruptor.version>
     <dynamodb.model.version>1.0.14</dynamodb.model.version>
     <errorprone.version>2.53.0</errorprone.version>
     <event.ruler.version>2.1.0</event.ruler.version>

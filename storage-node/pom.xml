@@ -64,19 +64,19 @@
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
       <version>${jraft.version}</version>
-    </dependency>
-    <!-- The versions of jraft-core (bolt, protobuf) and of Vert.x (Netty): one of each on the class path. -->
-    <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>bolt</artifactId>
-      <version>${bolt.version}</version>
       <exclusions>
-        <!-- All of Netty 4.1 in one archive, beside the 4.2 of Vert.x. -->
+        <!-- JRaft's own transport. The members use Netty directly, see docs/decisions/connections.md. -->
         <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-all</artifactId>
+          <groupId>com.alipay.sofa</groupId>
+          <artifactId>bolt</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- The versions of jraft-core (Disruptor, protobuf) and of Vert.x (Netty): one of each on the class path. -->
+    <dependency>
+      <groupId>com.lmax</groupId>
+      <artifactId>disruptor</artifactId>
+      <version>${disruptor.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -104,11 +104,9 @@
       <version>${netty.version}</version>
     </dependency>
     <dependency>
-      <!-- Bolt uses these classes to check for the native transport. It is absent, so Bolt uses NIO. -->
       <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
+      <artifactId>netty-codec-base</artifactId>
       <version>${netty.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>

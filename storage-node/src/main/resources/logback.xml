@@ -24,9 +24,6 @@
   </logger>
   <!-- The Raft library logs every step of every group at INFO. -->
   <logger name="com.alipay" level="${TEPUI_RAFT_LOG_LEVEL:-WARN}"/>
-  <!-- Its transport logs every failed connection with a stack trace. The node logs the relevant ones itself. -->
-  <logger name="com.alipay.sofa.common.log" level="OFF"/>
-  <logger name="com.alipay.sofa.middleware.log" level="OFF"/>
   <!-- Warns of every group that has had no snapshot yet. -->
   <logger name="com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage" level="ERROR"/>
   <!-- Warns of every late response to a former leader. -->

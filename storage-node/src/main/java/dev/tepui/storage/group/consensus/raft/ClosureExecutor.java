@@ -3,7 +3,9 @@ package dev.tepui.storage.group.consensus.raft;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The thread pool on which JRaft runs completion callbacks. JRaft's own pool has no queue and rejects tasks when all
@@ -14,7 +16,19 @@ import java.util.concurrent.ThreadPoolExecutor;
  */
 final class ClosureExecutor {
     private static final int THREADS = 32;
-    private static final ThreadPoolExecutor POOL = ThreadPools.pool("raft-closure", THREADS);
+    private static final ThreadPoolExecutor THREAD_POOL = ThreadPools.pool("raft-closure", THREADS);
+
+    /** JRaft accepts only this class. The closures that a step submits, such as sending new entries, are brief. */
+    private static final ThreadPoolExecutor POOL =
+            new ThreadPoolExecutor(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()) {
+                @Override
+                public void execute(Runnable closure) {
+                    if (!RaftThreads.tryFollowUp(closure)) {
+                        THREAD_POOL.execute(closure);
+                    }
+                }
+            };
+
     private static final Set<String> SERVED = ConcurrentHashMap.newKeySet();
 
     private ClosureExecutor() {}

@@ -1,13 +1,8 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import com.alipay.remoting.CustomSerializer;
-import com.alipay.remoting.DefaultCustomSerializer;
-import com.alipay.remoting.InvokeContext;
-import com.alipay.remoting.exception.SerializationException;
-import com.alipay.remoting.rpc.RequestCommand;
-import com.alipay.remoting.rpc.ResponseCommand;
-import com.alipay.remoting.rpc.protocol.RpcRequestCommand;
-import com.alipay.remoting.rpc.protocol.RpcResponseCommand;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A non-Raft message between nodes: one type byte followed by the payload. It is sent as raw bytes without object
@@ -38,9 +33,6 @@ final class Envelope {
     /** Asks for the recovery epoch, whatever the sender's is. The reply is: number 8 · whether it is complete 1. */
     static final byte EPOCH = 8;
 
-    /** Passes the bytes through unchanged. */
-    static final CustomSerializer SERIALIZER = new Serializer();
-
     private final byte kind;
     private final byte[] payload;
 
@@ -57,54 +49,17 @@ final class Envelope {
         return payload;
     }
 
-    private byte[] bytes() {
+    byte[] encode() {
         byte[] result = new byte[1 + payload.length];
         result[0] = kind;
         System.arraycopy(payload, 0, result, 1, payload.length);
         return result;
     }
 
-    private static Envelope of(byte[] content) {
-        if (content == null || content.length == 0) {
-            return new Envelope(REJECTED, "empty message".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    static Envelope decode(ByteBuf content) {
+        if (!content.isReadable()) {
+            return new Envelope(REJECTED, "empty message".getBytes(StandardCharsets.UTF_8));
         }
-        byte[] payload = new byte[content.length - 1];
-        System.arraycopy(content, 1, payload, 0, payload.length);
-        return new Envelope(content[0], payload);
-    }
-
-    private static final class Serializer extends DefaultCustomSerializer {
-        @Override
-        public <T extends RequestCommand> boolean serializeContent(T request, InvokeContext context)
-                throws SerializationException {
-            RpcRequestCommand command = (RpcRequestCommand) request;
-            command.setRequestClass(NAME);
-            command.serializeClazz();
-            command.setContent(((Envelope) command.getRequestObject()).bytes());
-            return true;
-        }
-
-        @Override
-        public <T extends ResponseCommand> boolean serializeContent(T response) throws SerializationException {
-            RpcResponseCommand command = (RpcResponseCommand) response;
-            command.setResponseClass(NAME);
-            command.serializeClazz();
-            command.setContent(((Envelope) command.getResponseObject()).bytes());
-            return true;
-        }
-
-        @Override
-        public <T extends RequestCommand> boolean deserializeContent(T request) {
-            RpcRequestCommand command = (RpcRequestCommand) request;
-            command.setRequestObject(of(command.getContent()));
-            return true;
-        }
-
-        @Override
-        public <T extends ResponseCommand> boolean deserializeContent(T response, InvokeContext context) {
-            RpcResponseCommand command = (RpcResponseCommand) response;
-            command.setResponseObject(of(command.getContent()));
-            return true;
-        }
+        return new Envelope(content.readByte(), ByteBufUtil.getBytes(content));
     }
 }

@@ -63,7 +63,7 @@ final class FirstElection {
         messenger
                 .identity(PeerIds.address(voter), group, ASK_TIMEOUT)
                 .thenCompose(identity -> identity == voter.getIdx()
-                        ? PromptRpcClient.of(node).connectWithRetries(voter.getEndpoint())
+                        ? GroupServices.of(node).connector().connectWithRetries(voter.getEndpoint())
                         : CompletableFuture.failedFuture(
                                 new IllegalStateException("the voter's replica has another identity")))
                 .whenComplete((reached, failure) -> {

@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -18,36 +19,36 @@ final class GroupServices extends DefaultJRaftServiceFactory {
 
     private final Logs logs;
     private final LogStore store;
-    private final HandshakeVerifier handshakeVerifier;
+    private final MemberConnector connector;
     private final int group;
     private final Endpoint endpoint;
     private final Path exports;
     private final ExportingSnapshotStorage.Sources sources;
     private final GroupMetaStorage votes;
 
-    /**
-     * Creates the factory.
-     *
-     * @param handshakeVerifier this node's verifier
-     */
     GroupServices(
             Logs logs,
             LogStore store,
-            HandshakeVerifier handshakeVerifier,
+            MemberConnector connector,
             Path exports,
             ExportingSnapshotStorage.Sources sources) {
         this.logs = logs;
         this.store = store;
-        this.handshakeVerifier = handshakeVerifier;
+        this.connector = connector;
         this.group = sources.machine().group();
-        this.endpoint = PeerIds.endpoint(handshakeVerifier.self().address());
+        this.endpoint = PeerIds.endpoint(connector.connections().ownAddress());
         this.exports = exports;
         this.sources = sources;
         this.votes = new GroupMetaStorage(store, group);
     }
 
-    HandshakeVerifier handshakeVerifier() {
-        return handshakeVerifier;
+    MemberConnector connector() {
+        return connector;
+    }
+
+    /** Returns the services of a started replica. */
+    static GroupServices of(NodeImpl replica) {
+        return (GroupServices) replica.getOptions().getServiceFactory();
     }
 
     /** The latest term that the replica has stored. */

@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequestHeader;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
@@ -54,15 +53,15 @@ final class GuardedProcessors {
         /** The selector runs on a network thread. */
         @Override
         public RpcProcessor.ExecutorSelector executorSelector() {
-            return (requestClass, header) -> {
-                AppendEntriesRequestHeader replica = (AppendEntriesRequestHeader) header;
+            return (requestClass, request) -> {
+                AppendEntriesRequest replica = (AppendEntriesRequest) request;
                 String name = replica.getGroupId() + "/" + replica.getPeerId();
                 Executor lane = laneOf.get(name);
                 return lane == null ? lane(replica, name) : lane;
             };
         }
 
-        private Executor lane(AppendEntriesRequestHeader replica, String name) {
+        private Executor lane(AppendEntriesRequest replica, String name) {
             PeerId peer = new PeerId();
             return peer.parse(replica.getPeerId()) && NodeManager.getInstance().get(replica.getGroupId(), peer) != null
                     ? laneOf.computeIfAbsent(name, ignored -> lanes.next())

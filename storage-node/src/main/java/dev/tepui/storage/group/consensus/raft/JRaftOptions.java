@@ -8,6 +8,9 @@ import java.util.concurrent.TimeUnit;
 final class JRaftOptions {
     private static final int RPC_CONNECT_TIMEOUT_MS = 300;
 
+    /** Bounds what a group that is catching up queues ahead of other groups' messages on the shared connection. */
+    private static final int MESSAGES_IN_FLIGHT_MAX = 8;
+
     private JRaftOptions() {}
 
     static NodeOptions node(RaftSettings settings) {
@@ -15,11 +18,6 @@ final class JRaftOptions {
         options.setElectionTimeoutMs(settings.electionTimeoutMs());
         // Purging is triggered by what was applied, not by the clock: see LogPurge.
         options.setSnapshotIntervalSecs(0);
-        // One set of timers for all groups, instead of five threads that tick every millisecond for each.
-        options.setSharedElectionTimer(true);
-        options.setSharedVoteTimer(true);
-        options.setSharedStepDownTimer(true);
-        options.setSharedSnapshotTimer(true);
         options.setSharedTimerPool(true);
         options.setRpcProcessorThreadPoolSize(3);
         options.setAppendEntriesExecutors(new SerialExecutors());
@@ -41,6 +39,7 @@ final class JRaftOptions {
         // Ring buffers hold in-flight proposals, which are bounded. JRaft's default takes megabytes per group.
         options.setDisruptorBufferSize(Math.max(1024, 2 * Integer.highestOneBit(settings.proposalsInFlightMax())));
         options.setApplyBatch(64);
+        options.setMaxReplicatorInflightMsgs(MESSAGES_IN_FLIGHT_MAX);
         options.setMaxLogsInMemoryBytes(32L << 20);
         return options;
     }

@@ -54,7 +54,7 @@ final class LeaderLease {
      * again. The order of the checks matters: a leader has stored its term beforehand, and terms only increase.
      */
     private boolean leadsIn(long term) {
-        return node.isLeader(false) && ((GroupServices) node.getOptions().getServiceFactory()).term() == term;
+        return node.isLeader(false) && GroupServices.of(node).term() == term;
     }
 
     /** Whether all voters have confirmed this leader just now. */

@@ -1,15 +1,12 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import com.alipay.remoting.Connection;
-import com.alipay.remoting.InvokeCallback;
-import com.alipay.remoting.InvokeContext;
-import com.alipay.remoting.exception.RemotingException;
-import com.alipay.remoting.rpc.RpcClient;
+import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.util.Endpoint;
 import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.group.consensus.raft.Handshake.Self;
 import dev.tepui.storage.group.store.FailureText;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
@@ -25,13 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transport's client, which keeps one connection to each member and starts it with a handshake. IP addresses get
- * reassigned, and DNS names may resolve to old ones for half a minute, so nothing else is sent until the peer has
- * confirmed that it is the intended member. Thread-safe.
+ * Keeps one connection to each member, and starts it with a handshake. IP addresses get reassigned, and DNS names may
+ * resolve to old ones for half a minute, so nothing else is sent until the peer has confirmed that it is the intended
+ * member. Thread-safe.
  */
-final class MemberConnections extends RpcClient {
+final class MemberConnections {
     private static final Logger LOG = LoggerFactory.getLogger(MemberConnections.class);
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
+
+    /** All groups share a Raft connection, and each sends up to 512 KiB of entries per message. */
+    private static final int RAFT_BUFFER_BYTES = 8 << 20;
+
+    private static final int MESSENGER_BUFFER_BYTES = 512 << 10;
 
     /** Delay between attempts to replace a working but outdated connection. */
     private static final Duration BETWEEN_RENEWALS = Duration.ofSeconds(10);
@@ -39,83 +40,87 @@ final class MemberConnections extends RpcClient {
     /** Interval of checking whether a replaced connection has received its last response. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final Map<String, HandshakeResult> connections = new ConcurrentHashMap<>();
+    private final Map<Endpoint, HandshakeResult> connections = new ConcurrentHashMap<>();
     private final Set<HandshakeResult> renewals = ConcurrentHashMap.newKeySet();
-    private volatile HandshakeVerifier handshakeVerifier;
+    private final HandshakeVerifier handshakeVerifier;
+    private final EventLoopGroup loops;
+    private final int sendBufferBytes;
+    private volatile boolean closed;
 
     /**
      * A connection and the result of its handshake. The connection may have broken since.
      *
      * @param address the member's address
      * @param tls the TLS configuration with which it was opened; null for plaintext
-     * @param as this node's identity at the handshake; null if it has none
-     * @param data the identity of the member's data; 0 if no handshake was sent or the member does not support it
+     * @param as this node's identity at the handshake
+     * @param data the identity of the member's data; 0 if the member does not support handshakes
      */
-    record HandshakeResult(String address, Connection connection, MemberTls tls, Self as, long data) {
+    record HandshakeResult(Endpoint address, OutboundConnection connection, MemberTls tls, Self as, long data) {
         boolean isOpen() {
-            return connection.isFine();
+            return connection.isOpen();
         }
     }
 
-    /** Sets the node identity for handshakes; call it before the start. Without it, connections have no handshake. */
-    void handshakeAs(HandshakeVerifier node) {
-        handshakeVerifier = node;
+    private MemberConnections(HandshakeVerifier handshakeVerifier, EventLoopGroup loops, int sendBufferBytes) {
+        this.handshakeVerifier = handshakeVerifier;
+        this.loops = loops;
+        this.sendBufferBytes = sendBufferBytes;
     }
 
-    private Self self() {
-        return handshakeVerifier == null ? null : handshakeVerifier.self();
+    /** Creates the connections for the Raft messages of all groups. */
+    static MemberConnections forRaft(HandshakeVerifier node) {
+        return new MemberConnections(node, MemberNetwork.LOOPS, RAFT_BUFFER_BYTES);
     }
 
-    private MemberTls tls() {
-        return handshakeVerifier == null ? null : handshakeVerifier.tls();
+    /** Creates connections for {@link Envelope}s, which run on the given event loops. */
+    static MemberConnections forMessenger(HandshakeVerifier node, EventLoopGroup loops) {
+        return new MemberConnections(node, loops, MESSENGER_BUFFER_BYTES);
     }
 
-    private HandshakeResult usable(String address) {
-        HandshakeResult isAccepted = connections.get(address);
-        boolean usable = isAccepted != null
-                && isAccepted.isOpen()
-                && isAccepted.as() == self()
-                && (isAccepted.data() != 0 || handshakeVerifier == null || !handshakeVerifier.isRequired());
-        return usable ? isAccepted : null;
+    /** Returns the open and verified connection to a member, or null. */
+    OutboundConnection find(Endpoint address) {
+        HandshakeResult known = connections.get(address);
+        boolean usable = known != null
+                && known.isOpen()
+                && known.as() == handshakeVerifier.self()
+                && (known.data() != 0 || !handshakeVerifier.isRequired());
+        return usable ? known.connection() : null;
     }
 
     /**
      * Connects to a member if necessary. Only one thread at a time may call it per address. Blocks.
      *
      * @param found called when a peer has accepted the connection and still has to authenticate
-     * @throws RemotingException if the address is unreachable, belongs to another node, or currently accepts no
-     *     messages
+     * @throws RemotingException if the address is unreachable or belongs to another node
      */
-    void connect(String address, Runnable found) throws RemotingException, InterruptedException {
-        if (usable(address) != null) {
-            connection(address);
+    void connect(Endpoint address, Runnable found) throws RemotingException, InterruptedException {
+        if (find(address) != null) {
             return;
         }
         long begunNanos = System.nanoTime();
         try {
             open(address, found);
         } catch (RemotingException failure) {
-            if (isStarted()) {
-                UnreachableMembers.OF_PROCESS.recordFailure(address, begunNanos, rootReason(failure));
+            if (!closed) {
+                UnreachableMembers.OF_PROCESS.recordFailure(address.toString(), begunNanos, rootReason(failure));
             }
             throw failure;
         }
-        UnreachableMembers.OF_PROCESS.recordSuccess(address);
+        UnreachableMembers.OF_PROCESS.recordSuccess(address.toString());
     }
 
-    /** The transport's own message says only that the connection failed. */
     private static String rootReason(Throwable failure) {
         return failure.getCause() == null ? FailureText.of(failure) : rootReason(failure.getCause());
     }
 
-    private void open(String address, Runnable found) throws RemotingException, InterruptedException {
+    private void open(Endpoint address, Runnable found) throws RemotingException, InterruptedException {
         HandshakeResult former = connections.get(address);
         if (former != null && former.isOpen()) {
             handshakeAndAdopt(address, former.connection(), former.tls());
             return;
         }
-        MemberTls tls = tls();
-        Connection connection = createStandaloneConnection(address, CONNECT_TIMEOUT_MS);
+        MemberTls tls = handshakeVerifier.tls();
+        OutboundConnection connection = openSocket(address);
         if (tls != null) {
             found.run();
             try {
@@ -128,23 +133,22 @@ final class MemberConnections extends RpcClient {
                 LOG.debug(
                         "falling back to plaintext; the member may have no certificate yet member={}", address, spoken);
             }
-            connection = createStandaloneConnection(address, CONNECT_TIMEOUT_MS);
+            connection = openSocket(address);
         }
         handshakeAndAdopt(address, connection, null);
     }
 
-    private void startTlsAndAdopt(String address, Connection connection, MemberTls tls)
+    private void startTlsAndAdopt(Endpoint address, OutboundConnection connection, MemberTls tls)
             throws RemotingException, InterruptedException {
-        Endpoint member = PeerIds.endpoint(address);
-        SslHandler handler = MemberTlsHandlers.connecting(tls, member.getIp(), member.getPort());
-        connection.getChannel().pipeline().addFirst(handler, TlsFailureHandler.HANDLER);
+        SslHandler handler = MemberTlsHandlers.connecting(tls, address.getIp(), address.getPort());
+        connection.channel().pipeline().addFirst(handler);
         // The handler has its own timeout. The peer is reachable, so starting over would only take longer.
         Future<Channel> handshake = handler.handshakeFuture();
-        if (!MemberTlsHandlers.await(handshake, connection.getChannel())) {
+        if (!MemberTlsHandlers.await(handshake, connection.channel())) {
             connection.close();
             Throwable cause = handshake.cause();
             if (cause instanceof SSLHandshakeException) {
-                handshakeVerifier.recordRejection(address, cause.getMessage());
+                handshakeVerifier.recordRejection(address.toString(), cause.getMessage());
             }
             throw new RemotingException(
                     "the TLS handshake with " + address + " failed: "
@@ -155,21 +159,20 @@ final class MemberConnections extends RpcClient {
     }
 
     /** Makes this the member's connection if the handshake confirms the member, and closes it otherwise. */
-    private void handshakeAndAdopt(String address, Connection connection, MemberTls tls)
-            throws RemotingException, InterruptedException {
+    private void handshakeAndAdopt(Endpoint address, OutboundConnection connection, MemberTls tls)
+            throws RemotingException {
         HandshakeResult former = connections.get(address);
         boolean isAccepted = false;
         try {
-            Self self = self();
-            long data = self == null ? 0 : handshake(connection, self.to(address, former == null ? 0 : former.data()));
+            Self self = handshakeVerifier.self();
+            long data = handshake(connection, self.to(address.toString(), former == null ? 0 : former.data()));
             HandshakeResult next = new HandshakeResult(address, connection, tls, self, data);
             // A connect and a renewal may race; only one of the two connections is kept.
-            isAccepted = isStarted()
-                    && (former == null
-                            ? connections.putIfAbsent(address, next) == null
-                            : connections.replace(address, former, next));
+            isAccepted = former == null
+                    ? connections.putIfAbsent(address, next) == null
+                    : connections.replace(address, former, next);
         } finally {
-            if (!isAccepted) {
+            if (!isAccepted || closed) {
                 connection.close();
             }
         }
@@ -189,11 +192,11 @@ final class MemberConnections extends RpcClient {
      * The old one is used until the new one is ready, and closed after its last response. Blocks.
      */
     private void renew(HandshakeResult former) {
-        String address = former.address();
+        Endpoint address = former.address();
         try {
-            while (connections.get(address) == former && former.isOpen() && isStarted()) {
+            while (connections.get(address) == former && former.isOpen() && !closed) {
                 try {
-                    startTlsAndAdopt(address, createStandaloneConnection(address, CONNECT_TIMEOUT_MS), tls());
+                    startTlsAndAdopt(address, openSocket(address), handshakeVerifier.tls());
                 } catch (RemotingException notNow) {
                     LOG.debug("cannot renew an outdated connection; keeping it member={}", address, notNow);
                     LockSupport.parkNanos(BETWEEN_RENEWALS.toNanos());
@@ -202,7 +205,7 @@ final class MemberConnections extends RpcClient {
             do {
                 // Wait at least once, because a thread may have just obtained the connection and not sent yet.
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            } while (former.isOpen() && !former.connection().isInvokeFutureMapFinish());
+            } while (former.isOpen() && former.connection().awaitsResponses());
             former.connection().close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -213,22 +216,24 @@ final class MemberConnections extends RpcClient {
 
     /** Returns the members with a plaintext connection although this node has a certificate. */
     Stream<String> plain() {
-        return outdated().filter(isAccepted -> isAccepted.tls() == null).map(HandshakeResult::address);
+        return outdated()
+                .filter(known -> known.tls() == null)
+                .map(known -> known.address().toString());
     }
 
     /** Returns the open connections that do not use the current TLS configuration. */
     Stream<HandshakeResult> outdated() {
-        MemberTls now = tls();
-        return connections.values().stream().filter(isAccepted -> isAccepted.tls() != now && isAccepted.isOpen());
+        MemberTls now = handshakeVerifier.tls();
+        return connections.values().stream().filter(known -> known.tls() != now && known.isOpen());
     }
 
     /**
      * Performs the handshake and returns the identity of the member's data; 0 if its version does not support
      * handshakes.
      */
-    private long handshake(Connection connection, Handshake handshake) throws RemotingException, InterruptedException {
-        Object response =
-                invokeSync(connection, new Envelope(Envelope.HANDSHAKE, handshake.encode()), CONNECT_TIMEOUT_MS);
+    private long handshake(OutboundConnection connection, Handshake handshake) throws RemotingException {
+        Object response = connection.call(
+                new Envelope(Envelope.HANDSHAKE, handshake.encode()), OutboundConnection.CONNECT_TIMEOUT_MS);
         if (!(response instanceof Envelope envelope)) {
             throw new RemotingException("unexpected handshake response from " + handshake.member());
         }
@@ -241,7 +246,7 @@ final class MemberConnections extends RpcClient {
         }
         // Messages for the former data identity have now been rejected. Later ones are addressed to the member's
         // current identity.
-        connections.remove(handshake.member());
+        connections.remove(PeerIds.endpoint(handshake.member()));
         String objection = new String(envelope.payload(), StandardCharsets.UTF_8);
         if (handshake.data() == 0) {
             handshakeVerifier.recordRejection(handshake.member(), objection);
@@ -249,47 +254,23 @@ final class MemberConnections extends RpcClient {
         throw new RemotingException(objection);
     }
 
-    @Override
-    public boolean checkConnection(String address) {
-        HandshakeResult isAccepted = usable(address);
-        return isAccepted != null && isAccepted.connection().getChannel().isWritable();
-    }
-
-    private Connection connection(String address) throws RemotingException {
-        HandshakeResult isAccepted = usable(address);
-        if (isAccepted == null) {
-            throw new RemotingException("no connection to " + address);
+    private OutboundConnection openSocket(Endpoint address) throws RemotingException, InterruptedException {
+        if (closed) {
+            throw new RemotingException("this member is stopping");
         }
-        if (!isAccepted.connection().getChannel().isWritable()) {
-            throw new RemotingException("the send buffer of the connection to " + address + " is full");
-        }
-        return isAccepted.connection();
+        return OutboundConnection.open(address, loops, sendBufferBytes);
     }
 
-    @Override
-    public Object invokeSync(String address, Object request, InvokeContext context, int timeoutMillis)
-            throws RemotingException, InterruptedException {
-        return invokeSync(connection(address), request, context, timeoutMillis);
+    String ownAddress() {
+        return handshakeVerifier.self().address();
     }
 
-    @Override
-    public void invokeWithCallback(
-            String address, Object request, InvokeContext context, InvokeCallback callback, int timeoutMillis)
-            throws RemotingException {
-        invokeWithCallback(connection(address), request, context, callback, timeoutMillis);
+    boolean isClosed() {
+        return closed;
     }
 
-    @Override
-    public void closeConnection(String address) {
-        HandshakeResult isAccepted = connections.get(address);
-        if (isAccepted != null) {
-            isAccepted.connection().close();
-        }
-    }
-
-    @Override
-    public void shutdown() {
-        super.shutdown();
-        connections.values().forEach(isAccepted -> isAccepted.connection().close());
+    void close() {
+        closed = true;
+        connections.values().forEach(known -> known.connection().close());
     }
 }

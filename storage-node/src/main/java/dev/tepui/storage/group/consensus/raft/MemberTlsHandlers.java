@@ -10,15 +10,15 @@ import javax.net.ssl.SSLEngine;
 /** Creates the TLS handler for each connection between members. */
 final class MemberTlsHandlers {
     /**
-     * A silent peer is disconnected after this time. It is long enough for a newly started process with many groups to
-     * connect, whose first handshakes take ten times as long as later ones.
+     * A silent peer is disconnected after this time. It is long enough for a newly started process to connect, whose
+     * first handshakes take ten times as long as later ones.
      */
     private static final long HANDSHAKE_MILLIS = 5_000;
 
     private static final long POLL_MILLIS = 100;
 
     /**
-     * A restarted node connects once per group, and each signature takes a millisecond. On network threads, this would
+     * A restarted node opens many connections, and each signature takes a millisecond. On network threads, this would
      * delay heartbeats.
      */
     private static final Executor SIGNATURES = ThreadPools.pool("raft-tls", 2);

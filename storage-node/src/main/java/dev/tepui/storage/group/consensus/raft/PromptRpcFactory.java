@@ -1,20 +1,25 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import com.alipay.sofa.jraft.rpc.RaftRpcFactory;
 import com.alipay.sofa.jraft.rpc.RpcClient;
-import com.alipay.sofa.jraft.rpc.impl.BoltRaftRpcFactory;
-import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
+import com.alipay.sofa.jraft.rpc.RpcServer;
+import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 
-/** A JRaft service provider that creates {@link PromptRpcClient}s, which do not block on unreachable members. */
+/** A JRaft service provider that replaces JRaft's transport with {@link PromptRpcClient}s. */
 @SPI(name = "prompt", priority = 10)
-public final class PromptRpcFactory extends BoltRaftRpcFactory {
-    static {
-        TransportDefaults.prepare();
-    }
+public final class PromptRpcFactory implements RaftRpcFactory {
+    /** Does nothing, because {@link MemberFrame} finds the parser of a message by its name. */
+    @Override
+    public void registerProtobufSerializer(String className, Object... arguments) {}
 
     @Override
     public RpcClient createRpcClient(ConfigHelper<RpcClient> helper) {
-        MemberConnections connections = new MemberConnections();
-        return new PromptRpcClient(new BoltRpcClient(connections), connections);
+        return new PromptRpcClient();
+    }
+
+    @Override
+    public RpcServer createRpcServer(Endpoint endpoint, ConfigHelper<RpcServer> helper) {
+        throw new UnsupportedOperationException("RaftPort serves all groups");
     }
 }

@@ -64,6 +64,7 @@ public final class RaftConsensus implements Consensus {
     private final LogStore store;
     private final HandshakeVerifier handshakeVerifier;
     private final RaftMessenger messenger;
+    private final MemberConnector connector;
     private final SuspendDetector suspendDetector;
     private final RaftPort port;
     private final ThreadPoolExecutor storageThreads = ThreadPools.pool("raft-storage", STORAGE_THREADS);
@@ -100,6 +101,7 @@ public final class RaftConsensus implements Consensus {
             store.close();
             throw e;
         }
+        connector = new MemberConnector(MemberConnections.forRaft(handshakeVerifier));
         messenger = new RaftMessenger(handshakeVerifier, this::identity);
         try {
             port = new RaftPort(settings, handshakeVerifier, messenger::onEnvelope);
@@ -277,7 +279,7 @@ public final class RaftConsensus implements Consensus {
         }
         options.setFsm(machine);
         ExportingSnapshotStorage.Sources sources = new ExportingSnapshotStorage.Sources(machine, storageThreads);
-        options.setServiceFactory(new GroupServices(logs, store, handshakeVerifier, exports(), sources));
+        options.setServiceFactory(new GroupServices(logs, store, connector, exports(), sources));
         options.setLogUri("shared");
         options.setRaftMetaUri("shared");
         options.setSnapshotUri(snapshots(spec.group()).toString());
@@ -365,25 +367,15 @@ public final class RaftConsensus implements Consensus {
         }
         connections().forEach(MemberConnections::renew);
         for (RaftReplica replica : replicas.values()) {
-            PromptRpcClient client = PromptRpcClient.of(replica.node());
-            if (client == null) {
-                continue;
-            }
             replica.status().peers().stream()
                     .filter(member -> !member.equals(settings.address()))
-                    .forEach(member -> client.connect(PeerIds.endpoint(member)));
+                    .forEach(member -> connector.connect(PeerIds.endpoint(member)));
         }
     }
 
-    /** Returns the connections of every group and of the messenger. */
+    /** Returns the connections of the groups and of the messenger. */
     Stream<MemberConnections> connections() {
-        return Stream.concat(
-                Stream.of(messenger.connections()),
-                replicas.values().stream()
-                        .map(replica -> PromptRpcClient.of(replica.node()))
-                        // A replica that is just starting has none yet.
-                        .filter(client -> client != null)
-                        .map(PromptRpcClient::connections));
+        return Stream.concat(Stream.of(connector.connections()), messenger.connections());
     }
 
     /** Fsyncs of the log store since the start; for benchmarks and metrics. */
@@ -472,6 +464,7 @@ public final class RaftConsensus implements Consensus {
                                 .start(task)))
                 .toList();
         stopping.forEach(CompletableFuture::join);
+        connector.close();
         messenger.close();
         port.close();
         storageThreads.shutdown();

@@ -1,37 +1,39 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.error.RemotingException;
-import com.alipay.sofa.jraft.option.RpcOptions;
-import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.util.Endpoint;
-import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.store.FailureText;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
- * Implements {@link Messenger} on JRaft's transport, with one connection per node and target. A broken connection is
- * reopened, and the target's name is then resolved again.
+ * Implements {@link Messenger}. A message from an event loop uses a connection on that loop, so forwarding a request
+ * involves no other thread. A broken connection is reopened, and the target's name is then resolved again.
  */
 final class RaftMessenger implements Messenger, AutoCloseable {
-    static {
-        TransportDefaults.prepare();
-    }
-
     private static final Duration EPOCH_TIMEOUT = Duration.ofSeconds(1);
 
-    private final PromptRpcClient client;
+    /** Serves other threads, and event loops that are not connected yet. */
+    private final MemberConnector shared;
+
+    private final Map<EventLoop, MemberConnector> ofLoops = new ConcurrentHashMap<>();
+    private final Map<String, Endpoint> endpoints = new ConcurrentHashMap<>();
     private final HandshakeVerifier handshakeVerifier;
     /** The identity of a group's local replica, empty when there is none. */
     private final IntFunction<OptionalInt> identities;
@@ -42,11 +44,11 @@ final class RaftMessenger implements Messenger, AutoCloseable {
     RaftMessenger(HandshakeVerifier handshakeVerifier, IntFunction<OptionalInt> identities) {
         this.handshakeVerifier = handshakeVerifier;
         this.identities = identities;
-        client = (PromptRpcClient) RpcFactoryHelper.rpcFactory().createRpcClient();
-        client.handshakeAs(handshakeVerifier);
-        if (!client.init(new RpcOptions())) {
-            throw new IllegalStateException("cannot start the RPC client");
-        }
+        shared = connector(MemberNetwork.LOOPS);
+    }
+
+    private MemberConnector connector(EventLoopGroup loops) {
+        return new MemberConnector(MemberConnections.forMessenger(handshakeVerifier, loops));
     }
 
     @Override
@@ -82,39 +84,57 @@ final class RaftMessenger implements Messenger, AutoCloseable {
             result.completeExceptionally(new NotSentException("not sent to " + address + ": this member is stopping"));
             return result;
         }
-        Endpoint target = PeerIds.endpoint(address);
+        Endpoint target = endpoints.computeIfAbsent(address, PeerIds::endpoint);
         if (target.getPort() == 0) {
             result.completeExceptionally(new NotSentException("not sent to the standalone server, which has no port"));
             return result;
         }
-        client.connect(target).whenComplete((connected, failure) -> {
-            if (failure == null) {
-                invoke(target, envelope, timeout, result);
+        OutboundConnection own = connectionOfCurrentLoop(target);
+        if (own != null) {
+            invoke(own, envelope, timeout, new Reply(target, result));
+            return result;
+        }
+        shared.connect(target).whenComplete((connected, failure) -> {
+            OutboundConnection connection = shared.connections().find(target);
+            if (connection != null) {
+                invoke(connection, envelope, timeout, new Reply(target, result));
             } else {
                 Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-                result.completeExceptionally(new NotSentException("not sent to " + target + ": " + cause.getMessage()));
+                new Reply(target, result).notSent(cause == null ? "the connection was closed" : cause.getMessage());
             }
         });
         return result;
     }
 
-    private void invoke(Endpoint target, Envelope envelope, Duration timeout, CompletableFuture<byte[]> result) {
+    /** Returns null if there is none yet, and then opens one for later messages if the member is reachable. */
+    private OutboundConnection connectionOfCurrentLoop(Endpoint target) {
+        EventLoop loop = MemberNetwork.currentLoop();
+        if (loop == null) {
+            return null;
+        }
+        MemberConnector own = ofLoops.computeIfAbsent(loop, this::connector);
+        OutboundConnection connection = own.connections().find(target);
+        if (connection == null && shared.connections().find(target) != null) {
+            own.connect(target);
+        }
+        return connection;
+    }
+
+    private static void invoke(OutboundConnection connection, Envelope envelope, Duration timeout, Reply reply) {
         try {
-            client.invokeAsync(target, envelope, null, new Reply(target, result), timeout.toMillis());
+            connection.send(envelope, timeout.toMillis(), reply);
         } catch (RemotingException e) {
-            // Thrown before anything is written: no connection, or one whose buffers are full.
-            result.completeExceptionally(new NotSentException("not sent to " + target + ": " + e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            result.completeExceptionally(e);
-        } catch (RuntimeException e) {
-            result.completeExceptionally(e);
+            reply.notSent(e.getMessage());
         }
     }
 
-    private record Reply(Endpoint target, CompletableFuture<byte[]> result) implements InvokeCallback {
+    private record Reply(Endpoint target, CompletableFuture<byte[]> result) implements BiConsumer<Object, Throwable> {
+        void notSent(String reason) {
+            result.completeExceptionally(new NotSentException("not sent to " + target + ": " + reason));
+        }
+
         @Override
-        public void complete(Object reply, Throwable failure) {
+        public void accept(Object reply, Throwable failure) {
             if (failure != null) {
                 result.completeExceptionally(failure);
                 return;
@@ -134,16 +154,10 @@ final class RaftMessenger implements Messenger, AutoCloseable {
                             new IllegalStateException("failed at " + target + ": " + text(envelope.payload())));
             }
         }
-
-        /** Null runs the callback on the network thread. */
-        @Override
-        public Executor executor() {
-            return null;
-        }
     }
 
-    MemberConnections connections() {
-        return client.connections();
+    Stream<MemberConnections> connections() {
+        return Stream.concat(Stream.of(shared), ofLoops.values().stream()).map(MemberConnector::connections);
     }
 
     /** Responds to an inbound envelope, on a network thread. */
@@ -216,6 +230,6 @@ final class RaftMessenger implements Messenger, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        client.shutdown();
+        connections().forEach(MemberConnections::close);
     }
 }

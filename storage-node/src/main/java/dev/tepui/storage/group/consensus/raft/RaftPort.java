@@ -1,15 +1,9 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import com.alipay.remoting.ExtendedNettyChannelHandler;
-import com.alipay.remoting.config.BoltServerOption;
-import com.alipay.remoting.rpc.protocol.RpcProtocol;
-import com.alipay.remoting.rpc.protocol.RpcProtocolV2;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
-import com.alipay.sofa.jraft.rpc.RpcServer;
-import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
@@ -17,12 +11,21 @@ import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.Endpoint;
 import dev.tepui.storage.group.consensus.MemberTls;
-import io.netty.channel.ChannelHandler;
-import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -35,10 +38,6 @@ import java.util.function.BiConsumer;
  * they are not needed and the port has no authentication of its own.
  */
 final class RaftPort implements AutoCloseable {
-    static {
-        TransportDefaults.prepare();
-    }
-
     /** For votes and similar requests, which are short but may wait for a log write. */
     private static final int RAFT_THREADS = 4;
 
@@ -47,33 +46,31 @@ final class RaftPort implements AutoCloseable {
 
     private static final int FILE_THREADS = 2;
 
-    /** Maximum wait for the transport to release its port, which usually takes milliseconds. */
+    /** Maximum wait for the event loop to release the port, which usually takes milliseconds. */
     private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Members send a keepalive after three idle seconds. Other clients are disconnected after twice this time. */
+    private static final int SILENT_SECONDS = 45;
 
     private final RaftSettings settings;
     private final Endpoint endpoint;
-    private final RpcServer server;
+    private final HandshakeVerifier handshakeVerifier;
+    private final BiConsumer<Envelope, RpcContext> onEnvelope;
+    private final Map<String, RpcProcessor<?>> processors = new HashMap<>();
+    private final ChannelGroup channels = new DefaultChannelGroup(MemberNetwork.LOOPS.next(), true);
     private final List<ThreadPoolExecutor> pools;
 
     /** Listens at once; {@code onEnvelope} is called on network threads and must not block. */
     RaftPort(RaftSettings settings, HandshakeVerifier handshakeVerifier, BiConsumer<Envelope, RpcContext> onEnvelope) {
         this.settings = settings;
         endpoint = PeerIds.endpoint(settings.address());
-        com.alipay.remoting.rpc.RpcServer bolt =
-                new com.alipay.remoting.rpc.RpcServer(settings.bindAddress(), settings.port(), true);
-        bolt.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new Guards(handshakeVerifier));
-        // By default, run on the network thread, for all connections of the process. Slower processors specify their
-        // own pool.
-        bolt.registerDefaultExecutor(RpcProtocol.PROTOCOL_CODE, ImmediateEventExecutor.INSTANCE);
-        bolt.registerDefaultExecutor(RpcProtocolV2.PROTOCOL_CODE, ImmediateEventExecutor.INSTANCE);
-        server = new BoltRpcServer(bolt);
+        this.handshakeVerifier = handshakeVerifier;
+        this.onEnvelope = onEnvelope;
         ThreadPoolExecutor raft = ThreadPools.pool("raft-rpc", RAFT_THREADS);
         ThreadPoolExecutor snapshots = ThreadPools.pool("raft-snapshot", SNAPSHOT_THREADS);
         ThreadPoolExecutor files = ThreadPools.pool("raft-file", FILE_THREADS);
         pools = List.of(raft, snapshots, files);
         VoteGuard guard = new VoteGuard(settings.electionTimeoutMs(), System::nanoTime);
-        // Unlike JRaft's own server, do not report closed connections: GuardedProcessors.Append keeps no state per
-        // connection.
         List.of(
                         new GuardedProcessors.Append(raft, guard, JRaftStateMachine::admitEntries),
                         new GuardedProcessors.Vote(
@@ -85,25 +82,63 @@ final class RaftPort implements AutoCloseable {
                         new PingRequestProcessor(raft),
                         new InstallSnapshotRequestProcessor(snapshots),
                         new GetFileRequestProcessor(files))
-                .forEach(processor -> server.registerProcessor(handshakeVerifier.guard(processor)));
-        server.registerProcessor(new EnvelopeProcessor(onEnvelope));
-        NodeManager.getInstance().addAddress(endpoint);
+                .forEach(processor -> processors.put(processor.interest(), handshakeVerifier.guard(processor)));
         if (settings.listens()) {
-            listen(settings);
+            listen();
         }
+        NodeManager.getInstance().addAddress(endpoint);
     }
 
-    /** JRaft's server reports an occupied port in two ways, and neither names the port. */
-    private void listen(RaftSettings settings) {
-        String message = "cannot listen on " + settings.bindAddress() + ":" + settings.port();
-        try {
-            if (server.init(null)) {
-                return;
-            }
-        } catch (RuntimeException taken) {
-            throw new IllegalStateException(message, taken);
+    private void listen() {
+        ChannelFuture bound = new ServerBootstrap()
+                .group(MemberNetwork.LOOPS)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        accept(channel);
+                    }
+                })
+                .bind(settings.bindAddress(), settings.port())
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IllegalStateException(
+                    "cannot listen on " + settings.bindAddress() + ":" + settings.port(), bound.cause());
         }
-        throw new IllegalStateException(message);
+        channels.add(bound.channel());
+    }
+
+    private void accept(Channel channel) {
+        channels.add(channel);
+        MemberTls tls = handshakeVerifier.tls();
+        if (tls != null) {
+            channel.pipeline()
+                    .addLast(
+                            tls.plain()
+                                    ? new OptionalTlsHandler(handshakeVerifier::tls)
+                                    : MemberTlsHandlers.accepting(tls));
+        }
+        channel.pipeline().addLast(new IdleStateHandler(SILENT_SECONDS, 0, 0));
+        new InboundConnection(channel, this::dispatch).appendTo(channel.pipeline());
+    }
+
+    /** An envelope is handled on the network thread, so that a forwarded request waits for no other thread. */
+    private void dispatch(Object request, RpcContext context) {
+        if (request instanceof Envelope envelope) {
+            onEnvelope.accept(envelope, context);
+            return;
+        }
+        String name = request.getClass().getName();
+        @SuppressWarnings("unchecked") // A processor is registered under the name of its request class.
+        RpcProcessor<Object> processor = (RpcProcessor<Object>) processors.get(name);
+        if (processor == null) {
+            context.getConnection().close();
+            return;
+        }
+        RpcProcessor.ExecutorSelector selector = processor.executorSelector();
+        Executor executor = selector == null ? processor.executor() : selector.select(name, request);
+        executor.execute(() -> processor.handleRequest(context, request));
     }
 
     Endpoint endpoint() {
@@ -111,13 +146,12 @@ final class RaftPort implements AutoCloseable {
     }
 
     /**
-     * Waits until the port can be bound again, also in this process, because the transport closes it in the background.
+     * Waits until the port can be bound again, also in this process, because the event loop releases it in the
+     * background.
      */
     @Override
     public void close() {
-        if (settings.listens()) {
-            server.shutdown();
-        }
+        channels.close().awaitUninterruptibly(RELEASE_NANOS, TimeUnit.NANOSECONDS);
         NodeManager.getInstance().removeAddress(endpoint);
         pools.forEach(ThreadPoolExecutor::shutdown);
         long end = System.nanoTime() + RELEASE_NANOS;
@@ -132,43 +166,6 @@ final class RaftPort implements AutoCloseable {
             return socket.isBound();
         } catch (IOException taken) {
             return false;
-        }
-    }
-
-    private record Guards(HandshakeVerifier handshakeVerifier) implements ExtendedNettyChannelHandler {
-        @Override
-        public List<ChannelHandler> frontChannelHandlers() {
-            MemberTls tls = handshakeVerifier.tls();
-            if (tls == null) {
-                return List.of(new FrameGuard());
-            }
-            return List.of(
-                    tls.plain() ? new OptionalTlsHandler(handshakeVerifier::tls) : MemberTlsHandlers.accepting(tls),
-                    TlsFailureHandler.HANDLER,
-                    new FrameGuard());
-        }
-
-        @Override
-        public List<ChannelHandler> backChannelHandlers() {
-            return List.of();
-        }
-    }
-
-    /** Runs on the network thread: a forwarded request should not wait for another thread to wake up. */
-    private record EnvelopeProcessor(BiConsumer<Envelope, RpcContext> onEnvelope) implements RpcProcessor<Envelope> {
-        @Override
-        public void handleRequest(RpcContext context, Envelope request) {
-            onEnvelope.accept(request, context);
-        }
-
-        @Override
-        public String interest() {
-            return Envelope.NAME;
-        }
-
-        @Override
-        public Executor executor() {
-            return Runnable::run;
         }
     }
 }

@@ -346,7 +346,8 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     }
 
     private CompletionStage<Void> reach(PeerId peer) {
-        return PromptRpcClient.of(node)
+        return GroupServices.of(node)
+                .connector()
                 .connectWithRetries(peer.getEndpoint())
                 .orTimeout(2L * settings.electionTimeoutMs(), TimeUnit.MILLISECONDS);
     }
@@ -453,7 +454,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     /**
      * Connects the voters to each other in the background, before an election needs the connections. A candidate that
-     * cannot reach a voter promptly ({@link PromptRpcClient}) retries only in the next election, an election timeout
+     * cannot reach a voter promptly ({@link MemberConnector}) retries only in the next election, an election timeout
      * later.
      */
     @Override
@@ -466,18 +467,8 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         }
         for (PeerId voter : members.listPeers()) {
             if (!voter.equals(started.getNodeId().getPeerId())) {
-                Thread.ofVirtual().start(() -> connect(started, voter));
+                GroupServices.of(started).connector().connect(voter.getEndpoint());
             }
-        }
-    }
-
-    private void connect(NodeImpl started, PeerId voter) {
-        try {
-            // Unlike connect, this logs nothing when it is slow.
-            started.getRpcService().checkConnection(voter.getEndpoint(), true);
-        } catch (RuntimeException e) {
-            // The library's client rejects every call once it is shut down. A caller that needs the connection retries.
-            LOG.debug("cannot connect to a voter group={} member={}", group, voter, e);
         }
     }
 

@@ -5,11 +5,7 @@ import com.alipay.sofa.jraft.util.concurrent.SingleThreadExecutor;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -20,35 +16,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * waits for the next one, up to 200 ms if it is a heartbeat.
  */
 final class SerialExecutors implements FixedThreadsExecutorGroup {
-    private static final long IDLE_SECONDS = 30;
-
-    /** Shared by the whole process, with one thread per active lane. */
-    private static final Executor POOL = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            Thread.ofPlatform().daemon().name("raft-lane-", 0).factory());
-
-    private static final Executor DELAYED =
-            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
-
-    private final Executor threads;
-
-    SerialExecutors() {
-        this(POOL);
-    }
-
-    /** Uses the given threads; for tests. */
-    SerialExecutors(Executor threads) {
-        this.threads = threads;
-    }
-
     /** A new lane. */
     @Override
     public SingleThreadExecutor next() {
-        return new Lane(threads);
+        return new Lane();
     }
 
     @Override
@@ -80,38 +51,18 @@ final class SerialExecutors implements FixedThreadsExecutorGroup {
          */
         private final AtomicInteger open = new AtomicInteger();
 
-        private final Executor threads;
-
-        Lane(Executor threads) {
-            this.threads = threads;
-        }
-
         @Override
         public void execute(Runnable task) {
             tasks.add(task);
             if (open.getAndIncrement() == 0) {
-                begin();
-            }
-        }
-
-        private void begin() {
-            try {
-                threads.execute(this::work);
-            } catch (OutOfMemoryError noThread) {
-                // The OS cannot create a thread right now. Retry, because no other caller would start this lane.
-                DELAYED.execute(this::begin);
+                RaftThreads.execute(this::work);
             }
         }
 
         private void work() {
             do {
-                Runnable task = tasks.remove();
-                try {
-                    task.run();
-                } catch (RuntimeException | Error failure) {
-                    Thread current = Thread.currentThread();
-                    current.getUncaughtExceptionHandler().uncaughtException(current, failure);
-                }
+                RaftThreads.releaseFollowUps();
+                RaftThreads.runStep(() -> RaftThreads.runAndReport(tasks.remove()));
             } while (open.decrementAndGet() > 0);
         }
 

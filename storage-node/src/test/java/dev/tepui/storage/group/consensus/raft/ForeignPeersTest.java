@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RemotingException;
-import com.alipay.sofa.jraft.option.RpcOptions;
-import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
@@ -16,7 +14,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
-import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
 import dev.tepui.storage.group.consensus.Messenger.NotSentException;
 import dev.tepui.storage.group.consensus.Replica;
@@ -154,12 +151,11 @@ class ForeignPeersTest {
 
     @Test
     void shouldRejectRaftMessagesWithoutAHandshake() throws Exception {
-        RpcClient client = RpcFactoryHelper.rpcFactory().createRpcClient();
-        assertThat(client.init(new RpcOptions())).isTrue();
+        OutboundConnection client = connectWithoutHandshake();
         long term = left.replica(0).status().term();
         try {
             for (Message request : raftMessages(left.address)) {
-                Object response = client.invokeSync(PeerIds.endpoint(left.address), request, 5_000);
+                Object response = client.call(request, 5_000);
                 assertThat(response)
                         .isInstanceOfSatisfying(
                                 ErrorResponse.class,
@@ -167,8 +163,12 @@ class ForeignPeersTest {
             }
             assertThat(left.replica(0).status().term()).isEqualTo(term);
         } finally {
-            client.shutdown();
+            client.close();
         }
+    }
+
+    private OutboundConnection connectWithoutHandshake() throws RemotingException, InterruptedException {
+        return OutboundConnection.open(PeerIds.endpoint(left.address), MemberNetwork.LOOPS, 1 << 20);
     }
 
     private static List<Message> raftMessages(String peer) {
@@ -253,20 +253,16 @@ class ForeignPeersTest {
 
     @Test
     void shouldNotConnectWithoutAHandshakeOnceItIsRequired() throws Exception {
-        RpcClient client = RpcFactoryHelper.rpcFactory().createRpcClient();
-        assertThat(client.init(new RpcOptions())).isTrue();
+        OutboundConnection client = connectWithoutHandshake();
         left.consensus.messenger().handle(CompletableFuture::completedFuture);
         try {
-            Object response = client.invokeSync(
-                    PeerIds.endpoint(left.address), new Envelope(Envelope.REQUEST, new byte[] {1}), 5_000);
+            Object response = client.call(new Envelope(Envelope.REQUEST, new byte[] {1}), 5_000);
             assertThat(response)
                     .isInstanceOfSatisfying(
                             Envelope.class,
                             envelope -> assertThat(envelope.kind()).isEqualTo(Envelope.REJECTED));
-        } catch (RemotingException e) {
-            throw new AssertionError(e);
         } finally {
-            client.shutdown();
+            client.close();
         }
     }
 }

@@ -29,10 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(10)
 class GroupExportTest {
-    static {
-        TransportDefaults.prepare();
-    }
-
     private static final SnapshotMeta META = SnapshotMeta.newBuilder()
             .setLastIncludedIndex(1)
             .setLastIncludedTerm(1)

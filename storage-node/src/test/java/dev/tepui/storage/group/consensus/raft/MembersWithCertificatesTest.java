@@ -169,9 +169,9 @@ class MembersWithCertificatesTest {
                 .hasCauseInstanceOf(Messenger.NotSentException.class);
     }
 
-    /** Returns the first frame that a member without TLS sends. */
+    /** Returns a keepalive of a member without TLS. */
     private static byte[] frame() {
-        return new byte[] {2, 1, 1, 0, 1, 1, 0, 0, 0, 1, 1, 0, 0, 0, 0, 100, 0, 0, 0, 0, 0, 0, 0, 0};
+        return new byte[] {1, 1, 0, 0, 1, 0, 0, 0, 1, 1, 0, 0, 0, 100, 0, 0, 0, 0, 0, 0, 0, 0};
     }
 
     private void assertRejected(byte[] message) throws IOException {

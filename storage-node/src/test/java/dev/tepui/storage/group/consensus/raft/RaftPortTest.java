@@ -7,12 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.property.Seed;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -162,27 +158,34 @@ class RaftPortTest {
         }
     }
 
-    /** Vert.x uses Netty 4.2, and bolt was built for 4.1, but one process can load only one of them. */
     @Test
-    void shouldRunBesideVertx() throws Exception {
+    void shouldReceiveRepliesOnTheEventLoopThatSentTheRequest() throws Exception {
+        two.consensus.messenger().handle(CompletableFuture::completedFuture);
         Vertx vertx = Vertx.vertx();
-        // Keep a reference until the end, because Vert.x closes an unreferenced client even during a request.
-        HttpClient client = vertx.createHttpClient();
         try {
-            HttpServer server = vertx.createHttpServer(
-                            new HttpServerOptions().setHost("127.0.10.9").setPort(0))
-                    .requestHandler(request -> request.response().end("ok"))
-                    .listen()
-                    .await(10, TimeUnit.SECONDS);
-            HttpClientResponse response = client.request(HttpMethod.GET, server.actualPort(), "127.0.10.9", "/")
-                    .compose(request -> request.send())
-                    .await(10, TimeUnit.SECONDS);
-            assertThat(response.statusCode()).isEqualTo(200);
-            assertAlive();
+            Context loop = vertx.getOrCreateContext();
+
+            // The first requests use the shared connection.
+            await().atMost(Pool.PATIENCE).until(() -> repliesOn(loop).get());
         } finally {
-            client.close().await(10, TimeUnit.SECONDS);
             vertx.close().await(10, TimeUnit.SECONDS);
         }
+        assertThat(send(new byte[] {1})).containsExactly(1);
+    }
+
+    private CompletableFuture<Boolean> repliesOn(Context loop) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        loop.runOnContext(ignored -> {
+            Thread sender = Thread.currentThread();
+            CompletableFuture<byte[]> reply = one.consensus
+                    .messenger()
+                    .send(two.address, new byte[1], TIMEOUT)
+                    .toCompletableFuture();
+            boolean isPending = !reply.isDone();
+            reply.whenComplete((bytes, failure) ->
+                    result.complete(isPending && failure == null && sender.equals(Thread.currentThread())));
+        });
+        return result;
     }
 
     private void assertAlive() {

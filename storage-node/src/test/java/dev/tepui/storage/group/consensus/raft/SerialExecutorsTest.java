@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -59,9 +58,7 @@ class SerialExecutorsTest {
     void shouldKeepLanesIndependentAndContinueAfterAFailure() throws Exception {
         // With the default handler, Awaitility would fail any other test that is waiting at the time.
         CompletableFuture<Throwable> reported = new CompletableFuture<>();
-        Thread.Builder threads = Thread.ofPlatform().uncaughtExceptionHandler((thread, e) -> reported.complete(e));
-        SerialExecutors reporting = new SerialExecutors(threads::start);
-        Executor blocked = reporting.next();
+        Executor blocked = lanes.next();
         CountDownLatch free = new CountDownLatch(1);
         CompletableFuture<Void> first = CompletableFuture.runAsync(
                 () -> {
@@ -72,29 +69,17 @@ class SerialExecutorsTest {
                     }
                 },
                 blocked);
-        CompletableFuture.runAsync(() -> {}, reporting.next()).get(30, TimeUnit.SECONDS);
+        CompletableFuture.runAsync(() -> {}, lanes.next()).get(30, TimeUnit.SECONDS);
         assertThat(first).isNotDone();
         blocked.execute(() -> {
+            Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+                thread.setUncaughtExceptionHandler(null);
+                reported.complete(failure);
+            });
             throw new IllegalStateException("provoked by a test");
         });
         free.countDown();
         CompletableFuture.runAsync(() -> {}, blocked).get(30, TimeUnit.SECONDS);
         assertThat(reported.get(30, TimeUnit.SECONDS)).hasMessage("provoked by a test");
-    }
-
-    /** Simulates a container at its thread limit. */
-    @Test
-    void shouldRetryWhenNoThreadCanBeCreatedForALane() throws Exception {
-        AtomicInteger rejections = new AtomicInteger(2);
-        Executor lane = new SerialExecutors(task -> {
-                    if (rejections.getAndDecrement() > 0) {
-                        throw new OutOfMemoryError("unable to create native thread (provoked by a test)");
-                    }
-                    Thread.ofPlatform().start(task);
-                })
-                .next();
-        CompletableFuture<Void> first = CompletableFuture.runAsync(() -> {}, lane);
-        CompletableFuture.runAsync(() -> {}, lane).get(30, TimeUnit.SECONDS);
-        assertThat(first).isDone();
     }
 }

@@ -1,14 +1,9 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.alipay.sofa.jraft.error.RemotingException;
-import com.alipay.sofa.jraft.option.RpcOptions;
-import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
-import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.tepui.storage.Ports;
 import dev.tepui.storage.group.consensus.Messenger;
 import java.io.IOException;
@@ -16,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A member that drops connection requests, as a lost machine does, must not block its senders. */
 @Timeout(60)
@@ -81,45 +78,30 @@ class UnreachableMemberTest {
     /** JRaft repeatedly requests connections while it holds a group's lock. */
     @Test
     void shouldNotBlockCallersThatRequestAConnection() throws Exception {
-        RpcClient client = client();
-        try (SilentAddress silent = new SilentAddress("127.0.11.2")) {
+        try (MemberConnector connector = MemberConnectorTest.connector(Pool.IDENTITY);
+                SilentAddress silent = new SilentAddress("127.0.11.2")) {
             Endpoint endpoint = PeerIds.endpoint(silent.address());
             long begin = System.nanoTime();
-
             for (int i = 0; i < REQUESTS; i++) {
-                assertThat(client.checkConnection(endpoint, true)).isFalse();
-                assertThatThrownBy(() -> client.invokeSync(endpoint, "anything", 5_000))
-                        .isInstanceOf(RemotingException.class);
+                assertThat(connector.awaitBriefly(endpoint)).isNull();
             }
-
-            // The library alone waits for a second each time.
+            // An attempt takes a second.
             assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(5));
-        } finally {
-            client.shutdown();
         }
     }
 
     @Test
-    void shouldReconnectAutomaticallyWhenTheMemberReturns() throws Exception {
-        RpcClient client = client();
-        InetAddress host = InetAddress.getByName("127.0.11.3");
-        int port = Ports.allocate();
-        Endpoint endpoint = new Endpoint(host.getHostAddress(), port);
-        try {
-            assertThat(client.checkConnection(endpoint, true)).isFalse();
+    void shouldReconnectAutomaticallyWhenTheMemberReturns(@TempDir Path directory) throws Exception {
+        RaftSettings settings = RaftSettings.of(directory, "127.0.11.3", "127.0.11.3", Ports.allocate());
+        HandshakeVerifier member = new HandshakeVerifier(Pool.IDENTITY, settings.address(), 2);
+        try (MemberConnector connector = MemberConnectorTest.connector(Pool.IDENTITY);
+                RaftMessenger messenger = new RaftMessenger(member, group -> OptionalInt.empty())) {
+            assertThat(connector.awaitBriefly(PeerIds.endpoint(settings.address())))
+                    .isNull();
 
-            try (ServerSocket back = new ServerSocket(port, 10, host)) {
-                await().until(() -> client.checkConnection(endpoint));
-                assertThat(back.isBound()).isTrue();
+            try (RaftPort back = new RaftPort(settings, member, messenger::onEnvelope)) {
+                await().until(() -> connector.connections().find(back.endpoint()) != null);
             }
-        } finally {
-            client.shutdown();
         }
-    }
-
-    private static RpcClient client() {
-        RpcClient client = RpcFactoryHelper.rpcFactory().createRpcClient();
-        assertThat(client.init(new RpcOptions())).isTrue();
-        return client;
     }
 }

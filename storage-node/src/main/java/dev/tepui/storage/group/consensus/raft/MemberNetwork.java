@@ -1,0 +1,30 @@
+package dev.tepui.storage.group.consensus.raft;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.ThreadExecutorMap;
+import java.security.Security;
+
+/** The event loops of the connections between members, shared by the whole process. */
+final class MemberNetwork {
+    static {
+        // A member keeps its DNS name when its IP address changes, and must be found at the new address soon.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+    }
+
+    static final EventLoopGroup LOOPS = new MultiThreadIoEventLoopGroup(
+            Math.max(2, Runtime.getRuntime().availableProcessors()),
+            new DefaultThreadFactory("raft-network", true),
+            NioIoHandler.newFactory());
+
+    private MemberNetwork() {}
+
+    /** Returns the event loop that runs the calling thread, such as one of the API server; null if there is none. */
+    static EventLoop currentLoop() {
+        return ThreadExecutorMap.currentExecutor() instanceof EventLoop loop ? loop : null;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.tepui.storage.group.consensus.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alipay.sofa.jraft.util.Endpoint;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberConnectorTest {
+    /** Creates the connector of a member that runs nothing else. */
+    static MemberConnector connector(PoolIdentity pool) {
+        return new MemberConnector(MemberConnections.forRaft(new HandshakeVerifier(pool, "127.0.11.4:1", 1)));
+    }
+
+    @Test
+    void shouldConnectAgainIfTheConnectionBreaksWhileItsCallersAreNotified(@TempDir Path directory) throws Exception {
+        try (Pool pool = new Pool(directory, 1, 1, Long.MAX_VALUE).startAll();
+                MemberConnector connector = connector(Pool.IDENTITY)) {
+            Endpoint member = PeerIds.endpoint(pool.members.getFirst().address);
+
+            CompletableFuture<Void> reconnected = connector
+                    .connectWithRetries(member)
+                    .thenCompose(connected -> {
+                        connector.connections().find(member).close();
+                        await().atMost(Pool.PATIENCE)
+                                .until(() -> connector.connections().find(member) == null);
+                        return connector.connectWithRetries(member);
+                    });
+
+            reconnected.get(20, TimeUnit.SECONDS);
+            assertThat(connector.connections().find(member)).isNotNull();
+        }
+    }
+}
