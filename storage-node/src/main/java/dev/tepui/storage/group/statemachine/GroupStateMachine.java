@@ -9,6 +9,7 @@ import dev.tepui.storage.group.statemachine.state.Overlay;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.statemachine.state.TableStatistics;
+import dev.tepui.storage.group.statemachine.transaction.OpenTransactions;
 import dev.tepui.storage.group.statemachine.transaction.TransactionTransition;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
@@ -43,16 +44,6 @@ import java.util.function.IntConsumer;
  * The state machine of one group's replica, in a store that it shares with the node's other replicas. Threading is as
  * in {@link StateMachine}; {@link #respond}, {@link #mayMiss}, {@link #catalogue}, {@link #hasCompleteState},
  * {@link #listen} and {@link #onChanges} are thread-safe.
- *
- * <p>A Raft snapshot is imported in three crash-safe steps:
- *
- * <ol>
- *   <li>a marker is written and flushed. From then on the replica counts as empty ({@link #applied} is 0 after a
- *       restart), so that the engine imports again;
- *   <li>the group's ranges are deleted and the files are imported. Each is durable at once, so only some may survive a
- *       crash;
- *   <li>the position is written and the marker removed in one batch, which is then flushed.
- * </ol>
  */
 public final class GroupStateMachine implements StateMachine {
     private static final byte[] NOTHING = new byte[0];
@@ -80,6 +71,9 @@ public final class GroupStateMachine implements StateMachine {
 
     /** Derived from the state; replaced after an import or a split. */
     private volatile Rules rules;
+
+    /** Replaced after an import. */
+    private volatile OpenTransactions transactions;
 
     private volatile Consumer<PendingBootstrap> splitListener = bootstrap -> {};
     private volatile IntConsumer changeListener = table -> {};
@@ -124,6 +118,7 @@ public final class GroupStateMachine implements StateMachine {
         this.store = store;
         vectors = new GroupVectors(memory, store, new Contents());
         rules = rules(HashOwnership.of(store, shard));
+        transactions = new OpenTransactions(store, shard.group());
         imports = store.get(Family.META, StoreLayout.importing(shard.group())) == null ? 0 : 1;
         applied = hasCompleteState() ? AppliedPosition.of(store, shard.group()) : AppliedPosition.START;
         catalogue = hasCompleteState() ? loadCatalogue() : NO_TABLES;
@@ -145,7 +140,7 @@ public final class GroupStateMachine implements StateMachine {
         if (applied.index() == 0) {
             ColocatedGroups.checkDisjoint(store, rules.ownership(), 0);
         }
-        Overlay overlay = new Overlay(store::get);
+        Overlay overlay = new Overlay(transactions::get);
         List<byte[]> replies = new ArrayList<>(entries.size());
         Position last = applied;
         for (Entry entry : entries) {
@@ -163,7 +158,7 @@ public final class GroupStateMachine implements StateMachine {
                 if (Transition.scansAll(request.command())) {
                     overlay.add(rules.transition().pruneHistory(last.index(), entry.index()));
                     save(overlay, last);
-                    overlay = new Overlay(store::get);
+                    overlay = new Overlay(transactions::get);
                 }
                 if (request.command() instanceof Command.SplitGroup split && !shard.isCatalogue()) {
                     replies.add(CommandCodec.encode(split(split, request.atMillis(), position, overlay)));
@@ -192,6 +187,7 @@ public final class GroupStateMachine implements StateMachine {
         long index = last.index();
         overlay.keys(Family.ITEMS).forEach(key -> recentWrites.record(key, index));
         store.write(batch);
+        transactions.written(batch);
         vectors.changed(batch);
         if (overlay.touches(Family.CATALOGUE)) {
             publish(catalogueAfter(overlay.keys(Family.CATALOGUE)));
@@ -206,7 +202,7 @@ public final class GroupStateMachine implements StateMachine {
     public Position beginEpoch(RecoveryPlan plan) {
         Position start = new Position(RecoveryEpoch.start(plan.epoch()), Consensus.Bootstrap.TERM);
         if (applied.index() < start.index()) {
-            Overlay overlay = new Overlay(store::get);
+            Overlay overlay = new Overlay(transactions::get);
             overlay.add(rules.transition().pruneHistory(applied.index(), start.index()));
             if (shard.isCatalogue()) {
                 overlay.add(new RecoveryTransition(new CatalogueRecords(shard.group())).begin(plan, overlay));
@@ -303,14 +299,11 @@ public final class GroupStateMachine implements StateMachine {
         if (!hasCompleteState()) {
             throw new IllegalStateException("group " + shard.group() + " has no complete state to export");
         }
-        try (Store.Snapshot view = store.snapshot()) {
-            Position position = AppliedPosition.of(view, shard.group());
-            HashOwnership ownership = HashOwnership.of(view, shard);
-            List<String> files = store.exportRanges(view, GroupRanges.of(ownership.shard(), view), directory);
-            boolean isFirst = ownership.equals(new HashOwnership(shard));
-            new SnapshotManifest(shard.group(), position, files, isFirst ? null : ownership).write(directory);
-            return position;
-        }
+        return stored().exportTo(directory);
+    }
+
+    private StoredGroup stored() {
+        return new StoredGroup(store, shard);
     }
 
     @Override
@@ -320,31 +313,16 @@ public final class GroupStateMachine implements StateMachine {
             throw new EncodingException(
                     "snapshot of group " + manifest.group() + " in " + directory + " given to group " + shard.group());
         }
-        HashOwnership imported = manifest.ownership() == null ? new HashOwnership(shard) : manifest.ownership();
-        ColocatedGroups.checkDisjoint(store, imported, manifest.position().index());
-        Shard replaced = union(presentHashes(), imported.shard());
-
+        Shard replaced = stored().replacedBy(manifest, rules.ownership().shard());
         // Advance the counter even after an interrupted import, to invalidate the reads that began since then.
         int begun = imports + (hasCompleteState() ? 1 : 2);
         imports = begun;
         applied = AppliedPosition.START;
         vectors.forget();
-        WriteBatch begin = new WriteBatch();
-        ImportMarker.save(begin, replaced, shard);
-        store.write(begin);
-        store.flush();
+        stored().importFrom(directory, manifest, replaced);
 
-        WriteBatch clear = new WriteBatch();
-        clear(clear, replaced);
-        store.write(clear);
-        store.importFiles(directory, manifest.files());
-
-        WriteBatch end = new WriteBatch();
-        end.put(Family.META, StoreLayout.applied(shard.group()), AppliedPosition.encode(manifest.position()));
-        end.delete(Family.META, StoreLayout.importing(shard.group()));
-        store.write(end);
-        store.flush();
         rules = rules(HashOwnership.of(store, shard));
+        transactions = new OpenTransactions(store, shard.group());
         publish(loadCatalogue());
         recentWrites.reset(manifest.position().index());
         applied = manifest.position();
@@ -354,43 +332,17 @@ public final class GroupStateMachine implements StateMachine {
         return applied;
     }
 
-    /** Returns the hashes for which the store may hold items of this group; an empty range if there is no state. */
-    private Shard presentHashes() {
-        Shard importing = ImportMarker.of(store, shard);
-        if (importing != null) {
-            return importing;
-        }
-        return AppliedPosition.of(store, shard.group()).index() == 0
-                ? new Shard(shard.group(), 0, -1)
-                : rules.ownership().shard();
-    }
-
-    private static Shard union(Shard one, Shard other) {
-        if (one.lastHash() < one.firstHash()) {
-            return other;
-        }
-        return new Shard(
-                one.group(), Math.min(one.firstHash(), other.firstHash()), Math.max(one.lastHash(), other.lastHash()));
-    }
-
-    private void clear(WriteBatch batch, Shard hashes) {
-        for (Store.Range range : GroupRanges.of(hashes, store)) {
-            batch.deleteRange(range.family(), range.from(), range.to());
-        }
-    }
-
     /**
      * Deletes the replica's state from the store; durable on return. The replica must be stopped, and this object must
      * not be used afterwards.
      */
     public void remove() {
-        WriteBatch batch = new WriteBatch();
-        clear(batch, presentHashes());
-        batch.delete(Family.META, StoreLayout.applied(shard.group()));
-        batch.delete(Family.META, StoreLayout.importing(shard.group()));
-        batch.delete(Family.META, StoreLayout.bootstrap(shard.group()));
-        store.write(batch);
-        store.flush();
+        stored().remove(rules.ownership().shard());
+    }
+
+    /** Estimates the disk space of the group's items and index entries. Thread-safe; may block on the disk. */
+    public long itemBytes() {
+        return stored().itemBytes(rules.ownership().shard());
     }
 
     /**
@@ -413,7 +365,7 @@ public final class GroupStateMachine implements StateMachine {
     /** A read of several keys needs a snapshot to be consistent. */
     private ReadReply respondNow(ReadHandler reads, Read read, ReadView view) {
         if (!ReadHandler.needsSnapshot(read)) {
-            return reads.respond(read, view, applied.index());
+            return reads.respond(read, read instanceof Read.GetTransactions ? transactions : view, applied.index());
         }
         try (Store.Snapshot snapshot = store.snapshot()) {
             return reads.respond(

@@ -52,6 +52,7 @@ public final class RocksStore implements Store {
     private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
     private final SharedFlush sharedFlush = new SharedFlush(this::flushNow);
     private final GarbageTracker garbage = new GarbageTracker();
+    private final StatisticsCache statistics = new StatisticsCache();
     private final SpaceReclaimer reclaimer;
     private final Cache cache;
     private final RocksDB database;
@@ -129,7 +130,8 @@ public final class RocksStore implements Store {
             List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
             descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
             for (Family family : Family.values()) {
-                boolean takesNewKeys = family == Family.ITEMS || family == Family.REQUESTS;
+                boolean takesNewKeys =
+                        family == Family.ITEMS || family == Family.REQUESTS || family == Family.TRANSACTIONS;
                 descriptors.add(new ColumnFamilyDescriptor(
                         family.diskName().getBytes(StandardCharsets.UTF_8), takesNewKeys ? ofNewKeys : familyOptions));
             }
@@ -148,7 +150,9 @@ public final class RocksStore implements Store {
 
     @Override
     public byte[] get(Family family, byte[] key) {
-        return now.get(family, key);
+        return StatisticsCache.covers(family, key)
+                ? statistics.get(key, () -> now.get(family, key))
+                : now.get(family, key);
     }
 
     @Override
@@ -164,6 +168,10 @@ public final class RocksStore implements Store {
      */
     @Override
     public byte[] getFromMemory(Family family, byte[] key) {
+        return StatisticsCache.covers(family, key) ? statistics.get(key, () -> probe(family, key)) : probe(family, key);
+    }
+
+    private byte[] probe(Family family, byte[] key) {
         gate.enter();
         try {
             Holder<byte[]> value = new Holder<>();
@@ -180,6 +188,10 @@ public final class RocksStore implements Store {
 
     @Override
     public void write(WriteBatch batch) {
+        statistics.write(batch, () -> writeToDatabase(batch));
+    }
+
+    private void writeToDatabase(WriteBatch batch) {
         gate.enter();
         values.beginWriting();
         try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch()) {
@@ -248,7 +260,7 @@ public final class RocksStore implements Store {
     public void importFiles(Path source, List<String> files) {
         gate.enter();
         try {
-            transfer.importFiles(source, files);
+            statistics.writeAny(() -> transfer.importFiles(source, files));
         } finally {
             gate.leave();
         }

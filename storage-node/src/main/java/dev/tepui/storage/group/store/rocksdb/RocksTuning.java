@@ -116,9 +116,9 @@ final class RocksTuning {
     }
 
     /**
-     * Options for a family in which each write looks up keys that are usually absent: new items, and requests that were
-     * not retried. Most of that lookup happens in the memtable, where a Bloom filter saves a tenth of the time to apply
-     * a write.
+     * Options for a family in which each write looks up keys that are usually absent: new items, tokens, and requests
+     * that were not retried. Most of that lookup happens in the memtable, where a Bloom filter saves a tenth of the
+     * time to apply a write.
      */
     static ColumnFamilyOptions familyOfNewKeys(StoreLimits limits, Cache cache, NativeHandles handles) {
         return family(limits, cache, handles)

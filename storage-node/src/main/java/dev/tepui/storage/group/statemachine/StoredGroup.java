@@ -1,0 +1,106 @@
+package dev.tepui.storage.group.statemachine;
+
+import dev.tepui.storage.group.consensus.StateMachine.Position;
+import dev.tepui.storage.group.statemachine.state.AppliedPosition;
+import dev.tepui.storage.group.statemachine.state.HashOwnership;
+import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.storage.model.encoding.StoreLayout;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Exports, replaces and deletes the whole state of one group in a store that it shares with other groups.
+ *
+ * <p>A Raft snapshot is imported in three crash-safe steps:
+ *
+ * <ol>
+ *   <li>a marker is written and flushed. From then on the replica counts as empty (its applied index is 0 after a
+ *       restart), so that the engine imports again;
+ *   <li>the group's ranges are deleted and the files are imported. Each is durable at once, so only some may survive a
+ *       crash;
+ *   <li>the position is written and the marker removed in one batch, which is then flushed.
+ * </ol>
+ *
+ * @param shard see {@link Shard#of}
+ */
+record StoredGroup(Store store, Shard shard) {
+    Position exportTo(Path directory) {
+        try (Store.Snapshot view = store.snapshot()) {
+            Position position = AppliedPosition.of(view, shard.group());
+            HashOwnership ownership = HashOwnership.of(view, shard);
+            List<String> files = store.exportRanges(view, GroupRanges.of(ownership.shard(), view), directory);
+            boolean isFirst = ownership.equals(new HashOwnership(shard));
+            new SnapshotManifest(shard.group(), position, files, isFirst ? null : ownership).write(directory);
+            return position;
+        }
+    }
+
+    /** Checks that a snapshot may be imported, and returns the hashes whose items it replaces. */
+    Shard replacedBy(SnapshotManifest manifest, Shard owned) {
+        HashOwnership imported = manifest.ownership() == null ? new HashOwnership(shard) : manifest.ownership();
+        ColocatedGroups.checkDisjoint(store, imported, manifest.position().index());
+        return union(presentHashes(owned), imported.shard());
+    }
+
+    void importFrom(Path directory, SnapshotManifest manifest, Shard replaced) {
+        WriteBatch begin = new WriteBatch();
+        ImportMarker.save(begin, replaced, shard);
+        store.write(begin);
+        store.flush();
+
+        store.write(deletion(replaced));
+        store.importFiles(directory, manifest.files());
+
+        WriteBatch end = new WriteBatch();
+        end.put(Family.META, StoreLayout.applied(shard.group()), AppliedPosition.encode(manifest.position()));
+        end.delete(Family.META, StoreLayout.importing(shard.group()));
+        store.write(end);
+        store.flush();
+    }
+
+    /** Durable on return. */
+    void remove(Shard owned) {
+        WriteBatch batch = deletion(presentHashes(owned));
+        batch.delete(Family.META, StoreLayout.applied(shard.group()));
+        batch.delete(Family.META, StoreLayout.importing(shard.group()));
+        batch.delete(Family.META, StoreLayout.bootstrap(shard.group()));
+        store.write(batch);
+        store.flush();
+    }
+
+    /** Estimates the disk space of the items with the given hashes. */
+    long itemBytes(Shard owned) {
+        return GroupRanges.of(owned, store).stream()
+                .filter(range -> range.family() == Family.ITEMS)
+                .mapToLong(store::approximateBytes)
+                .sum();
+    }
+
+    /** Returns the hashes for which the store may hold items of this group; an empty range if there is no state. */
+    private Shard presentHashes(Shard owned) {
+        Shard importing = ImportMarker.of(store, shard);
+        if (importing != null) {
+            return importing;
+        }
+        return AppliedPosition.of(store, shard.group()).index() == 0 ? new Shard(shard.group(), 0, -1) : owned;
+    }
+
+    private static Shard union(Shard one, Shard other) {
+        if (one.lastHash() < one.firstHash()) {
+            return other;
+        }
+        return new Shard(
+                one.group(), Math.min(one.firstHash(), other.firstHash()), Math.max(one.lastHash(), other.lastHash()));
+    }
+
+    private WriteBatch deletion(Shard hashes) {
+        WriteBatch batch = new WriteBatch();
+        for (Store.Range range : GroupRanges.of(hashes, store)) {
+            batch.deleteRange(range.family(), range.from(), range.to());
+        }
+        return batch;
+    }
+}

@@ -1,0 +1,178 @@
+package dev.tepui.storage.group.statemachine.transaction;
+
+import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.ReadView;
+import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.item.Bytes;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * A view of the store that holds a group's locks, prepared parts and commitments in memory. Every write checks a lock,
+ * and recovery polls the other two, where the store has mostly tombstones. While any exist, it also holds the items
+ * that were read last, because a part reads its items when it is prepared and again when it is applied.
+ *
+ * <p>{@link #scan} is thread-safe. The other methods belong to the applying thread.
+ */
+public final class OpenTransactions implements ReadView {
+    private static final int VALUE_BYTES_MAX = 4_096;
+    private static final int ITEMS_MAX = 256;
+
+    /** Replaces a value that is too large to keep; compared by identity. */
+    private static final byte[] IN_STORE = new byte[0];
+
+    private final Store store;
+    private final List<Store.Range> ranges;
+    private final ConcurrentSkipListMap<byte[], byte[]> records = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+    private final SequencedMap<Bytes, Optional<byte[]>> items = new LinkedHashMap<>();
+
+    /** Loads the group's records. Every later write to them must be reported to {@link #written}. */
+    public OpenTransactions(Store store, int group) {
+        this.store = store;
+        ranges = List.of(
+                range(StoreLayout.lock(group, 0, 0, new Bytes(new byte[0]))),
+                range(StoreLayout.preparedFrom(group)),
+                range(StoreLayout.commitmentsFrom(group)));
+        for (Store.Range range : ranges) {
+            try (Cursor cursor = store.scan(Family.TRANSACTIONS, range.from(), range.to(), true)) {
+                while (cursor.next()) {
+                    keep(cursor.key(), cursor.value());
+                }
+            }
+        }
+    }
+
+    /** Returns the range of all keys with the same group and kind, which are the first five bytes. */
+    private static Store.Range range(byte[] key) {
+        byte[] from = Arrays.copyOf(key, Integer.BYTES + 1);
+        byte[] to = from.clone();
+        to[Integer.BYTES]++;
+        return new Store.Range(Family.TRANSACTIONS, from, to);
+    }
+
+    private boolean holds(Family family, byte[] key) {
+        if (family == Family.TRANSACTIONS) {
+            for (Store.Range range : ranges) {
+                if (Arrays.compareUnsigned(key, range.from()) >= 0 && Arrays.compareUnsigned(key, range.to()) < 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void keep(byte[] key, byte[] value) {
+        records.put(key, value.length > VALUE_BYTES_MAX ? IN_STORE : value);
+    }
+
+    @Override
+    public byte[] get(Family family, byte[] key) {
+        if (holds(family, key)) {
+            return resolve(key, records.get(key));
+        }
+        return family == Family.ITEMS && !records.isEmpty() ? item(key) : store.get(family, key);
+    }
+
+    private byte[] resolve(byte[] key, byte[] kept) {
+        if (kept == IN_STORE) {
+            return store.get(Family.TRANSACTIONS, key);
+        }
+        return kept == null ? null : kept.clone();
+    }
+
+    private byte[] item(byte[] key) {
+        Optional<byte[]> known = items.get(new Bytes(key));
+        if (known != null) {
+            return known.map(byte[]::clone).orElse(null);
+        }
+        byte[] item = store.get(Family.ITEMS, key);
+        if (item == null || item.length <= VALUE_BYTES_MAX) {
+            items.put(new Bytes(key), Optional.ofNullable(item).map(byte[]::clone));
+        }
+        if (items.size() > ITEMS_MAX) {
+            items.pollFirstEntry();
+        }
+        return item;
+    }
+
+    /** Follows a batch that the store has applied. */
+    public void written(WriteBatch batch) {
+        for (WriteBatch.Change change : batch.changes()) {
+            switch (change) {
+                case WriteBatch.Put(var family, var key, var value) -> written(family, key, value);
+                case WriteBatch.Delete(var family, var key) -> written(family, key, null);
+                case WriteBatch.DeleteRange(var family, var from, var to) -> {
+                    items.clear();
+                    if (family == Family.TRANSACTIONS) {
+                        records.subMap(from, to).clear();
+                    }
+                }
+            }
+        }
+        if (records.isEmpty()) {
+            items.clear();
+        }
+    }
+
+    private void written(Family family, byte[] key, byte[] valueOrNull) {
+        if (family == Family.ITEMS && !items.isEmpty()) {
+            items.remove(new Bytes(key));
+        } else if (holds(family, key) && valueOrNull == null) {
+            records.remove(key);
+        } else if (holds(family, key)) {
+            keep(key, valueOrNull);
+        }
+    }
+
+    /** Scans the records of one kind in ascending order. It may or may not see concurrent writes. */
+    @Override
+    public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
+        if (!ascending || !holds(family, from)) {
+            throw new IllegalArgumentException("only the records of open transactions can be scanned");
+        }
+        return new Records(records.subMap(from, to).entrySet().iterator());
+    }
+
+    private final class Records implements Cursor {
+        private final Iterator<Map.Entry<byte[], byte[]>> remaining;
+        private byte[] key;
+        private byte[] value;
+
+        Records(Iterator<Map.Entry<byte[], byte[]>> remaining) {
+            this.remaining = remaining;
+        }
+
+        @Override
+        public boolean next() {
+            value = null;
+            while (value == null && remaining.hasNext()) {
+                Map.Entry<byte[], byte[]> entry = remaining.next();
+                key = entry.getKey();
+                value = resolve(key, entry.getValue());
+            }
+            return value != null;
+        }
+
+        @Override
+        public byte[] key() {
+            return key.clone();
+        }
+
+        @Override
+        public byte[] value() {
+            return value;
+        }
+
+        @Override
+        public void close() {}
+    }
+}
