@@ -46,8 +46,8 @@ public final class StoragePoolSpec {
     @Min(1)
     @Max(256)
     @JsonPropertyDescription("The initial number of replication groups, from 1 to 256. The pool splits groups"
-            + " automatically when it needs more. Defaults to 3 per cell. Immutable after the pool has"
-            + " bootstrapped.")
+            + " automatically when it needs more. Defaults to 1 per cell, or 1 for every 4 CPUs of a member's limit,"
+            + " up to 3 per cell. Immutable after the pool has bootstrapped.")
     private Integer replicationGroups;
 
     @Default("us-east-1")

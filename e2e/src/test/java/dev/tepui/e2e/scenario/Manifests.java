@@ -17,6 +17,17 @@ final class Manifests {
                 """.formatted(pool, DynamoDbClients.KEY_ID, DynamoDbClients.KEY_SECRET);
     }
 
+    /** The default pool with three groups, so that transactions, indexes and streams span several. */
+    static final String POOL = """
+            apiVersion: tepui.dev/v1alpha1
+            kind: StoragePool
+            metadata: {name: default}
+            spec:
+              replicationGroups: 3
+              zones: [{name: a}, {name: b}, {name: c}]
+              objectStore: {volumeClaim: {claimName: objects}, allowedLocations: ["*"]}
+            """;
+
     /** The index by {@code digit} of {@link #tableWithStreamAndIndex}. */
     static final String BY_DIGIT = "by-digit";
 

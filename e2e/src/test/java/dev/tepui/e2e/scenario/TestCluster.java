@@ -64,7 +64,7 @@ final class TestCluster {
                         .build())
                 .create();
         apply(Manifests.credentials(POOL));
-        // The first Table in a namespace causes its pool to be created.
+        apply(Manifests.POOL);
         apply(Manifests.table(FIRST_TABLE));
         awaitReady(FIRST_TABLE);
         awaitAllMembersReady();

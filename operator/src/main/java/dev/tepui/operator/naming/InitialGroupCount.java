@@ -2,13 +2,19 @@ package dev.tepui.operator.naming;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.Optional;
 
 /**
  * Computes the initial number of replication groups of a pool. The members split groups later if the pool needs more.
  */
 public final class InitialGroupCount {
-    /** One leader for each of three zones, and no more, because each group costs messages, threads and syncs. */
-    private static final int PER_CELL = 3;
+    /** One group's leader cannot use more CPUs than this for writes. */
+    private static final int CPUS_PER_GROUP = 4;
+
+    /** One leader for each of three zones. The members split groups further if the load requires it. */
+    private static final int PER_CELL_MAX = 3;
 
     /** The same maximum as for {@code spec.replicationGroups}. */
     private static final int GROUPS_MAX = 256;
@@ -31,6 +37,16 @@ public final class InitialGroupCount {
         // Older operators did not record the initial number, but under them the number never changed.
         return settled && status.getReplicationGroups() != null
                 ? status.getReplicationGroups()
-                : Math.min(GROUPS_MAX, PER_CELL * Member.cells(pool));
+                : Math.min(GROUPS_MAX, perCell(pool) * Member.cells(pool));
+    }
+
+    /** One group is the cheapest, because its writes share their messages and fsyncs. */
+    private static int perCell(StoragePool pool) {
+        return Optional.ofNullable(pool.getSpec().getResources())
+                .map(ResourceRequirements::getLimits)
+                .map(limits -> limits.get("cpu"))
+                .map(Quantity::getNumericalAmount)
+                .map(cpus -> Math.clamp(cpus.longValue() / CPUS_PER_GROUP, 1, PER_CELL_MAX))
+                .orElse(1);
     }
 }

@@ -6,6 +6,8 @@ import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,12 +28,24 @@ class InitialGroupCountTest {
     }
 
     @Test
-    void shouldGiveEachCellOfANewPoolThreeGroups() {
-        assertThat(InitialGroupCount.of(pool)).isEqualTo(3);
+    void shouldGiveEachCellOfANewPoolOneGroup() {
+        assertThat(InitialGroupCount.of(pool)).isEqualTo(1);
         pool.getSpec().setCells(4);
-        assertThat(InitialGroupCount.of(pool)).isEqualTo(12);
+        assertThat(InitialGroupCount.of(pool)).isEqualTo(4);
         pool.getSpec().setReplicationGroups(5);
         assertThat(InitialGroupCount.of(pool)).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500m, 2", "7, 2", "8000m, 4", "64, 6"})
+    void shouldGiveLargeMembersMoreGroups(String cpuLimit, int groups) {
+        pool.getSpec().setCells(2);
+        pool.getSpec()
+                .setResources(new ResourceRequirementsBuilder()
+                        .addToLimits("cpu", new Quantity(cpuLimit))
+                        .build());
+
+        assertThat(InitialGroupCount.of(pool)).isEqualTo(groups);
     }
 
     @Test

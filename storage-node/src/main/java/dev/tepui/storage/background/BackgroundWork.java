@@ -195,6 +195,7 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.placements(),
                 pool.consensus()::replicas,
                 pool.locals()::writtenHashes,
+                pool.locals()::itemBytes,
                 Runtime.getRuntime().availableProcessors(),
                 scheduler));
         versionUpgrader = new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * @param self this node as a member: TEPUI_ZONE and TEPUI_HOST (default TEPUI_ADDRESS)
  * @param address TEPUI_ADDRESS: this node's address, default 127.0.0.1; see {@link #listenAddress}
  * @param members TEPUI_MEMBERS: all members as {@code zone/host}, default this node alone
- * @param groups TEPUI_GROUPS: the number of replication groups at bootstrap, default 3
+ * @param groups TEPUI_GROUPS: the number of replication groups at bootstrap, default 1
  * @param recoveryEpoch TEPUI_RECOVERY_EPOCH: a member whose data is from an earlier epoch starts fenced, default 0
  * @param recoveryPoolId TEPUI_RECOVERY_POOL_ID: the ID of the pool to which that epoch applies; null for any pool
  * @param dataDirectory TEPUI_DATA_DIR, default {@code /var/lib/tepui}
@@ -165,7 +165,7 @@ public record Configuration(
                 self,
                 address,
                 members,
-                (int) read.number("TEPUI_GROUPS", 3, 1, GroupLayout.GROUPS_MAX),
+                (int) read.number("TEPUI_GROUPS", 1, 1, GroupLayout.GROUPS_MAX),
                 read.number("TEPUI_RECOVERY_EPOCH", 0, 0, RecoveryEpoch.MAX),
                 read.text("TEPUI_RECOVERY_POOL_ID", null),
                 Path.of(read.text("TEPUI_DATA_DIR", "/var/lib/tepui")),

@@ -280,6 +280,12 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         return local == null ? List.of() : local.machine.writtenHashes();
     }
 
+    /** Estimates the disk space of a group's items; 0 if it has no local replica. */
+    public long itemBytes(int group) {
+        Local local = local(group);
+        return local == null ? 0 : local.machine.itemBytes();
+    }
+
     /** Returns the total time that the local replica of a group has spent serving reads since it was opened. */
     long readingNanos(int group) {
         Local local = local(group);

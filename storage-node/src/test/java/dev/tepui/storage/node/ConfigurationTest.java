@@ -30,7 +30,7 @@ class ConfigurationTest {
         assertThat(configuration.pool()).isEqualTo("default");
         assertThat(configuration.members().members()).hasSize(1);
         assertThat(configuration.self().address()).isEqualTo("127.0.0.1:8010");
-        assertThat(configuration.groups()).isEqualTo(3);
+        assertThat(configuration.groups()).isEqualTo(1);
         assertThat(configuration.ports()).isEqualTo(new Configuration.Ports(8000, 8010, 8020, 0));
         assertThat(configuration.autoBootstrap()).isTrue();
         assertThat(configuration.adminTokenFile()).isNull();

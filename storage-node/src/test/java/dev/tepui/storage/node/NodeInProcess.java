@@ -1,6 +1,7 @@
 package dev.tepui.storage.node;
 
 import java.lang.reflect.RecordComponent;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,11 +19,13 @@ public final class NodeInProcess implements AutoCloseable {
     }
 
     /**
-     * Opens the data directory and starts; the environment is as in {@link Configuration}. Throws what {@link Main}
-     * would report, see {@link #exitCode}.
+     * Opens the data directory and starts; the environment is as in {@link Configuration}, with three groups by
+     * default. Throws what {@link Main} would report, see {@link #exitCode}.
      */
     public static NodeInProcess start(Map<String, String> environment) {
-        Node node = new Node(keepingStreams(Configuration.from(environment)));
+        Map<String, String> all = new HashMap<>(environment);
+        all.putIfAbsent("TEPUI_GROUPS", "3");
+        Node node = new Node(keepingStreams(Configuration.from(all)));
         node.start();
         return new NodeInProcess(node);
     }

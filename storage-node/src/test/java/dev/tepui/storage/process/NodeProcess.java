@@ -44,6 +44,7 @@ public final class NodeProcess implements AutoCloseable {
         this.data = root.resolve(name);
         this.log = root.resolve(name + ".log");
         environment.put("TEPUI_NODE", name);
+        environment.put("TEPUI_GROUPS", "3");
         environment.put("TEPUI_ADDRESS", address);
         environment.put("TEPUI_DATA_DIR", data.toString());
         environment.putAll(ofTheJvm());

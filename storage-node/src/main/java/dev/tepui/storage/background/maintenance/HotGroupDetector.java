@@ -2,6 +2,7 @@ package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
@@ -16,13 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks once a minute whether a group that this node leads is overloaded, and if so plans its split in the catalogue
- * ({@link SplitPolicy#forLoad}). {@link SplitCoordinator} performs the split.
+ * Checks once a minute whether a group that this node leads is overloaded or too large, and if so plans its split in
+ * the catalogue ({@link SplitPolicy}). {@link SplitCoordinator} performs the split.
  */
 public final class HotGroupDetector {
     private static final Logger LOG = LoggerFactory.getLogger(HotGroupDetector.class);
@@ -33,6 +35,7 @@ public final class HotGroupDetector {
      *
      * @param replicas this node's replicas
      * @param writtenHashes a sample of the hashes that a group on this node has recently written
+     * @param itemBytes the disk space of a group's items on this node
      * @param cpus the number of CPUs of a member
      */
     public record Parts(
@@ -40,6 +43,7 @@ public final class HotGroupDetector {
             Placements placements,
             Supplier<List<Replica>> replicas,
             IntFunction<List<Integer>> writtenHashes,
+            IntToLongFunction itemBytes,
             int cpus,
             Scheduler scheduler) {}
 
@@ -80,7 +84,7 @@ public final class HotGroupDetector {
                     && group != Replica.CATALOGUE
                     && replica.isLeaderWithAllVoters()
                     && before.containsKey(group)) {
-                wanted = splitIfHot(group, (nanos - before.get(group)) / passedNanos);
+                wanted = splitIfNeeded(group, (nanos - before.get(group)) / passedNanos);
             }
         }
         applyingNanos = after;
@@ -88,22 +92,22 @@ public final class HotGroupDetector {
         return wanted.map(this::plan).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    private Optional<PlannedSplit> splitIfHot(int group, double busy) {
-        boolean known = group < parts.placements().get().layout().count();
-        return known && parts.placements().poolVersion() >= PoolVersion.SPLITS
-                ? SplitPolicy.forLoad(
-                        parts.placements().get(),
-                        group,
-                        new GroupLoad(busy, parts.writtenHashes().apply(group)),
-                        parts.cpus())
-                : Optional.empty();
+    private Optional<PlannedSplit> splitIfNeeded(int group, double busy) {
+        Placement placement = parts.placements().get();
+        if (group >= placement.layout().count() || parts.placements().poolVersion() < PoolVersion.SPLITS) {
+            return Optional.empty();
+        }
+        GroupLoad load = new GroupLoad(busy, parts.writtenHashes().apply(group));
+        return SplitPolicy.forLoad(placement, group, load, parts.cpus())
+                .or(() ->
+                        SplitPolicy.forSize(placement, group, parts.itemBytes().applyAsLong(group)));
     }
 
     private CompletionStage<Void> plan(PlannedSplit wanted) {
         return parts.groups()
                 .write(Replica.CATALOGUE, new Command.BeginSplit(wanted.group(), wanted.firstHash()))
                 .thenAccept(reply -> LOG.info(
-                        "requested the split of a hot group group={} firstHash={} reply={}",
+                        "requested the split of a hot or large group group={} firstHash={} reply={}",
                         wanted.group(),
                         wanted.firstHash(),
                         reply));

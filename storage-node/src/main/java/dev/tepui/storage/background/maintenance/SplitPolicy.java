@@ -10,11 +10,18 @@ import java.util.stream.IntStream;
 /**
  * Decides when and at which hash a group is split. Pure.
  *
- * <p>Each group costs threads, heartbeats and memory, so a pool has few of them: per cell, enough for one leader in
- * each zone, or the pool's initial number if that is smaller.
+ * <p>Writes to one group share their messages and fsyncs, so a pool has as few groups as its cells, load and size
+ * allow.
  */
 public final class SplitPolicy {
-    private static final int GROUPS_OF_CELL = 3;
+    /** The largest share of the hashes that a cell may own, relative to the average. */
+    private static final double IMBALANCE_MAX = 1.25;
+
+    /** More groups per cell would cost more than a better balance gains. */
+    private static final int BALANCING_GROUPS_MAX = 3;
+
+    /** A group of this size moves in under two minutes at 100 MiB/s. */
+    static final long GROUP_BYTES_MAX = 10L << 30;
 
     /** A group that is busy for more than this fraction of the time is overloaded. */
     private static final double BUSY = 0.5;
@@ -22,13 +29,13 @@ public final class SplitPolicy {
     private SplitPolicy() {}
 
     /**
-     * Returns the next split needed to give every cell in use its groups; empty if there are enough or a split is not
+     * Returns the next split needed to spread the hashes evenly over the cells in use; empty if none is needed or
      * possible now.
      */
     static Optional<PlannedSplit> forCells(Placement placement) {
         GroupLayout layout = placement.layout();
-        int wanted = placement.cells() * Math.min(GROUPS_OF_CELL, layout.initial());
-        if (layout.count() >= Math.min(wanted, GroupLayout.GROUPS_MAX) || !isQuiet(placement)) {
+        int most = Math.min(placement.cells() * BALANCING_GROUPS_MAX, GroupLayout.GROUPS_MAX);
+        if (layout.count() >= most || spreadsEvenly(layout, placement.cells()) || !isQuiet(placement)) {
             return Optional.empty();
         }
         // Among equally wide groups, prefer the one on the emptiest cell, so that less data has to move.
@@ -37,6 +44,23 @@ public final class SplitPolicy {
                 .max(Comparator.<Integer>comparingInt(group -> width(layout, group))
                         .thenComparingLong(group -> -groupsOnSameCell(placement, group)))
                 .flatMap(group -> inTheMiddle(layout, group));
+    }
+
+    /** Cells get equally many groups regardless of their widths, so the widest groups may end up together. */
+    private static boolean spreadsEvenly(GroupLayout layout, int cells) {
+        int fullest = IntStream.range(0, layout.count())
+                .map(group -> width(layout, group))
+                .sorted()
+                .skip(layout.count() - Math.ceilDiv(layout.count(), cells))
+                .sum();
+        return layout.count() >= cells && (double) fullest * cells <= IMBALANCE_MAX * GroupLayout.HASHES;
+    }
+
+    /** Returns the split of a group that would take too long to move or rebuild. */
+    static Optional<PlannedSplit> forSize(Placement placement, int group, long bytes) {
+        boolean splits =
+                bytes > GROUP_BYTES_MAX && placement.layout().count() < GroupLayout.GROUPS_MAX && isQuiet(placement);
+        return splits ? inTheMiddle(placement.layout(), group) : Optional.empty();
     }
 
     /**

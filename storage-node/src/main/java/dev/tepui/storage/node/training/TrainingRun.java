@@ -129,6 +129,8 @@ public final class TrainingRun {
                 "TEPUI_PORT_API", Integer.toString(apiPort),
                 "TEPUI_PORT_RAFT", Integer.toString(raftPort),
                 "TEPUI_PORT_ADMIN", Integer.toString(adminPort)));
+        // Transactions across groups have their own code.
+        environment.put("TEPUI_GROUPS", "3");
         // One member has neither authentication nor TLS, so that the profiles cover both modes.
         if (!zone.equals(ZONES.getLast())) {
             environment.put(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
@@ -25,6 +26,8 @@ class HotGroupDetectorTest {
     private final MachineGroups pool = new MachineGroups(1);
     private final Placements placements = new Placements(Placement.initial(ALONE, 1));
 
+    private long itemBytes;
+
     private PlannedSplit plannedAfter(long applyingMillisOfAMinute, int minutes) {
         pool.apply(Replica.CATALOGUE, new Command.PlacePool(ALONE, 1, 1));
         pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
@@ -34,7 +37,13 @@ class HotGroupDetectorTest {
         group.members().add("a0");
         group.lead("a0");
         HotGroupDetector busy = new HotGroupDetector(new HotGroupDetector.Parts(
-                pool, placements, () -> List.of(group.at("a0")), of -> List.of(100, 200, 300, 400), 4, time));
+                pool,
+                placements,
+                () -> List.of(group.at("a0")),
+                of -> List.of(100, 200, 300, 400),
+                of -> itemBytes,
+                4,
+                time));
         busy.start();
         for (int minute = 0; minute < minutes; minute++) {
             time.pass(60_000);
@@ -51,7 +60,16 @@ class HotGroupDetectorTest {
     }
 
     @Test
+    void shouldSplitALargeGroupInTheMiddle() {
+        itemBytes = SplitPolicy.GROUP_BYTES_MAX + 1;
+
+        assertThat(plannedAfter(0, 3)).isEqualTo(new PlannedSplit(0, GroupLayout.HASHES / 2));
+    }
+
+    @Test
     void shouldNotSplitOtherGroups() {
+        itemBytes = SplitPolicy.GROUP_BYTES_MAX;
+
         assertThat(plannedAfter(20_000, 5)).isNull();
     }
 }

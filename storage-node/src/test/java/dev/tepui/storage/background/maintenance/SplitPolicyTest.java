@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SplitPolicyTest {
     private static final int HALF = GroupLayout.HASHES / 2;
@@ -33,19 +35,32 @@ class SplitPolicyTest {
                 .split(new Split(wanted.group(), child, wanted.firstHash(), 7, 7));
     }
 
-    @Test
-    void shouldGiveEveryCellThreeGroups() {
-        Placement placement = pool(4, 3);
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1", "1, 2, 2", "1, 3, 8", "2, 3, 8", "1, 4, 4", "3, 3, 3", "1, 6, 16", "3, 2, 6", "3, 4, 12"})
+    void shouldSplitUntilTheCellsGetEqualShares(int initial, int cells, int expected) {
+        Placement placement = pool(cells, initial);
         for (Optional<PlannedSplit> next = SplitPolicy.forCells(placement);
                 next.isPresent();
                 next = SplitPolicy.forCells(placement)) {
             placement = split(placement, next.get());
         }
         GroupLayout layout = placement.layout();
-        assertThat(layout.count()).isEqualTo(12);
-        assertThat(IntStream.range(0, 12).map(group -> layout.lastHash(group) - layout.firstHash(group) + 1))
+        assertThat(layout.count()).isEqualTo(expected);
+        assertThat(IntStream.range(0, expected).map(group -> layout.lastHash(group) - layout.firstHash(group) + 1))
                 .as("the widest is always the next")
-                .allMatch(width -> Math.abs(width - GroupLayout.HASHES / 12) <= 1);
+                .allMatch(width -> Math.abs(width - GroupLayout.HASHES / expected) <= 1);
+    }
+
+    @Test
+    void shouldNotSplitAPoolThatHasThreeGroupsPerCell() {
+        Placement placement = pool(3, 3);
+        for (int group : List.of(0, 1, 2, 0, 1, 2)) {
+            placement = split(
+                    placement,
+                    SplitPolicy.inTheMiddle(placement.layout(), group).orElseThrow());
+        }
+
+        assertThat(SplitPolicy.forCells(placement)).isEmpty();
     }
 
     @Test
