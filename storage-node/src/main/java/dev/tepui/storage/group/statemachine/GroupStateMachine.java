@@ -9,7 +9,6 @@ import dev.tepui.storage.group.statemachine.state.Overlay;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.statemachine.state.TableStatistics;
-import dev.tepui.storage.group.statemachine.transaction.OpenTransactions;
 import dev.tepui.storage.group.statemachine.transaction.TransactionTransition;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
@@ -73,7 +72,7 @@ public final class GroupStateMachine implements StateMachine {
     private volatile Rules rules;
 
     /** Replaced after an import. */
-    private volatile OpenTransactions transactions;
+    private volatile CachedState cached;
 
     private volatile Consumer<PendingBootstrap> splitListener = bootstrap -> {};
     private volatile IntConsumer changeListener = table -> {};
@@ -118,7 +117,7 @@ public final class GroupStateMachine implements StateMachine {
         this.store = store;
         vectors = new GroupVectors(memory, store, new Contents());
         rules = rules(HashOwnership.of(store, shard));
-        transactions = new OpenTransactions(store, shard.group());
+        cached = new CachedState(store, shard.group());
         imports = store.get(Family.META, StoreLayout.importing(shard.group())) == null ? 0 : 1;
         applied = hasCompleteState() ? AppliedPosition.of(store, shard.group()) : AppliedPosition.START;
         catalogue = hasCompleteState() ? loadCatalogue() : NO_TABLES;
@@ -140,7 +139,7 @@ public final class GroupStateMachine implements StateMachine {
         if (applied.index() == 0) {
             ColocatedGroups.checkDisjoint(store, rules.ownership(), 0);
         }
-        Overlay overlay = new Overlay(transactions::get);
+        Overlay overlay = new Overlay(cached);
         List<byte[]> replies = new ArrayList<>(entries.size());
         Position last = applied;
         for (Entry entry : entries) {
@@ -158,7 +157,7 @@ public final class GroupStateMachine implements StateMachine {
                 if (Transition.scansAll(request.command())) {
                     overlay.add(rules.transition().pruneHistory(last.index(), entry.index()));
                     save(overlay, last);
-                    overlay = new Overlay(transactions::get);
+                    overlay = new Overlay(cached);
                 }
                 if (request.command() instanceof Command.SplitGroup split && !shard.isCatalogue()) {
                     replies.add(CommandCodec.encode(split(split, request.atMillis(), position, overlay)));
@@ -187,7 +186,7 @@ public final class GroupStateMachine implements StateMachine {
         long index = last.index();
         overlay.keys(Family.ITEMS).forEach(key -> recentWrites.record(key, index));
         store.write(batch);
-        transactions.written(batch);
+        cached.written(batch);
         vectors.changed(batch);
         if (overlay.touches(Family.CATALOGUE)) {
             publish(catalogueAfter(overlay.keys(Family.CATALOGUE)));
@@ -202,7 +201,7 @@ public final class GroupStateMachine implements StateMachine {
     public Position beginEpoch(RecoveryPlan plan) {
         Position start = new Position(RecoveryEpoch.start(plan.epoch()), Consensus.Bootstrap.TERM);
         if (applied.index() < start.index()) {
-            Overlay overlay = new Overlay(transactions::get);
+            Overlay overlay = new Overlay(cached);
             overlay.add(rules.transition().pruneHistory(applied.index(), start.index()));
             if (shard.isCatalogue()) {
                 overlay.add(new RecoveryTransition(new CatalogueRecords(shard.group())).begin(plan, overlay));
@@ -322,7 +321,7 @@ public final class GroupStateMachine implements StateMachine {
         stored().importFrom(directory, manifest, replaced);
 
         rules = rules(HashOwnership.of(store, shard));
-        transactions = new OpenTransactions(store, shard.group());
+        cached = new CachedState(store, shard.group());
         publish(loadCatalogue());
         recentWrites.reset(manifest.position().index());
         applied = manifest.position();
@@ -365,7 +364,8 @@ public final class GroupStateMachine implements StateMachine {
     /** A read of several keys needs a snapshot to be consistent. */
     private ReadReply respondNow(ReadHandler reads, Read read, ReadView view) {
         if (!ReadHandler.needsSnapshot(read)) {
-            return reads.respond(read, read instanceof Read.GetTransactions ? transactions : view, applied.index());
+            return reads.respond(
+                    read, read instanceof Read.GetTransactions ? cached.transactions() : view, applied.index());
         }
         try (Store.Snapshot snapshot = store.snapshot()) {
             return reads.respond(

@@ -30,14 +30,17 @@ import java.util.UUID;
  * @param history the request history of the same group
  */
 public record ClientRequests(int group, RequestHistory history) {
+    /** On disk: never change. */
+    static final long EPOCH_ENTRIES = 1 << 17;
+
     /** The current and the previous epoch. On disk: never change. */
-    static final Epochs EPOCHS = new Epochs(1 << 17, 2);
+    static final Epochs EPOCHS = new Epochs(EPOCH_ENTRIES, 2);
 
     /**
      * The offset of these epochs in the key space shared with the history, whose epochs stay far below it. On disk:
      * never change.
      */
-    private static final long FIRST_EPOCH = 1L << 62;
+    static final long FIRST_EPOCH = 1L << 62;
 
     /** Every reply that only reports a write's outcome is smaller than this. On disk: never change. */
     static final int REPLY_MAX_BYTES = 256;
