@@ -49,6 +49,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     private final LargeItemPermits largeItems =
             new LargeItemPermits(Runtime.getRuntime().maxMemory());
     private final ReadView memory;
+    private final CacheProbes probes = new CacheProbes();
 
     /** Indexed by group number plus one; the catalogue is first. */
     private final AtomicReferenceArray<Local> locals = new AtomicReferenceArray<>(GroupLayout.GROUPS_MAX + 1);
@@ -334,9 +335,16 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
 
     @Override
     public ReadReply readFromMemory(int group, Read.GetItem read) {
+        int table = read.key().table();
+        if (!probes.tryProbe(table)) {
+            return null;
+        }
         try {
-            return respond(group, read, memory);
+            ReadReply reply = respond(group, read, memory);
+            probes.record(table, true);
+            return reply;
         } catch (NotInMemory needsTheDisk) {
+            probes.record(table, false);
             return null;
         }
     }

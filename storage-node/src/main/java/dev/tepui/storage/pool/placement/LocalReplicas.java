@@ -27,6 +27,6 @@ public interface LocalReplicas {
     /** Reads the current local state. May block on disk I/O, so never call it on an event loop. */
     ReadReply read(int group, Read read);
 
-    /** Like {@link #read}, but returns null instead of accessing the disk. */
+    /** Like {@link #read}, but returns null if the read would probably access the disk. */
     ReadReply readFromMemory(int group, Read.GetItem read);
 }
