@@ -50,7 +50,7 @@ final class GuardedProcessors {
             this.arrivals = arrivals;
         }
 
-        /** The selector runs on a network thread. */
+        /** The selector runs on a network thread, and receives the whole request. */
         @Override
         public RpcProcessor.ExecutorSelector executorSelector() {
             return (requestClass, request) -> {

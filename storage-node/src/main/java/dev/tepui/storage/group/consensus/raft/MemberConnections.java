@@ -6,7 +6,6 @@ import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.group.consensus.raft.Handshake.Self;
 import dev.tepui.storage.group.store.FailureText;
 import io.netty.channel.Channel;
-import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
@@ -43,7 +42,6 @@ final class MemberConnections {
     private final Map<Endpoint, HandshakeResult> connections = new ConcurrentHashMap<>();
     private final Set<HandshakeResult> renewals = ConcurrentHashMap.newKeySet();
     private final HandshakeVerifier handshakeVerifier;
-    private final EventLoopGroup loops;
     private final int sendBufferBytes;
     private volatile boolean closed;
 
@@ -61,20 +59,19 @@ final class MemberConnections {
         }
     }
 
-    private MemberConnections(HandshakeVerifier handshakeVerifier, EventLoopGroup loops, int sendBufferBytes) {
+    private MemberConnections(HandshakeVerifier handshakeVerifier, int sendBufferBytes) {
         this.handshakeVerifier = handshakeVerifier;
-        this.loops = loops;
         this.sendBufferBytes = sendBufferBytes;
     }
 
     /** Creates the connections for the Raft messages of all groups. */
     static MemberConnections forRaft(HandshakeVerifier node) {
-        return new MemberConnections(node, MemberNetwork.LOOPS, RAFT_BUFFER_BYTES);
+        return new MemberConnections(node, RAFT_BUFFER_BYTES);
     }
 
-    /** Creates connections for {@link Envelope}s, which run on the given event loops. */
-    static MemberConnections forMessenger(HandshakeVerifier node, EventLoopGroup loops) {
-        return new MemberConnections(node, loops, MESSENGER_BUFFER_BYTES);
+    /** Creates connections for {@link Envelope}s. */
+    static MemberConnections forMessenger(HandshakeVerifier node) {
+        return new MemberConnections(node, MESSENGER_BUFFER_BYTES);
     }
 
     /** Returns the open and verified connection to a member, or null. */
@@ -258,7 +255,7 @@ final class MemberConnections {
         if (closed) {
             throw new RemotingException("this member is stopping");
         }
-        return OutboundConnection.open(address, loops, sendBufferBytes);
+        return OutboundConnection.open(address, sendBufferBytes);
     }
 
     String ownAddress() {

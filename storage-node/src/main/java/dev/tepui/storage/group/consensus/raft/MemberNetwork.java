@@ -1,11 +1,9 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.internal.ThreadExecutorMap;
 import java.security.Security;
 
 /** The event loops of the connections between members, shared by the whole process. */
@@ -22,9 +20,4 @@ final class MemberNetwork {
             NioIoHandler.newFactory());
 
     private MemberNetwork() {}
-
-    /** Returns the event loop that runs the calling thread, such as one of the API server; null if there is none. */
-    static EventLoop currentLoop() {
-        return ThreadExecutorMap.currentExecutor() instanceof EventLoop loop ? loop : null;
-    }
 }

@@ -12,7 +12,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -55,7 +54,7 @@ final class OutboundConnection extends FrameHandler {
      *
      * @param sendBufferBytes the unsent bytes above which the connection accepts no more data
      */
-    static OutboundConnection open(Endpoint member, EventLoopGroup loops, int sendBufferBytes)
+    static OutboundConnection open(Endpoint member, int sendBufferBytes)
             throws RemotingException, InterruptedException {
         // Netty would resolve the name on the event loop.
         InetSocketAddress address = new InetSocketAddress(member.getIp(), member.getPort());
@@ -64,7 +63,7 @@ final class OutboundConnection extends FrameHandler {
         }
         OutboundConnection connection = new OutboundConnection(member);
         ChannelFuture connected = new Bootstrap()
-                .group(loops)
+                .group(MemberNetwork.LOOPS)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
                 .option(

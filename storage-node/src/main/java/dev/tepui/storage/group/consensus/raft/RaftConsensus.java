@@ -375,7 +375,7 @@ public final class RaftConsensus implements Consensus {
 
     /** Returns the connections of the groups and of the messenger. */
     Stream<MemberConnections> connections() {
-        return Stream.concat(Stream.of(connector.connections()), messenger.connections());
+        return Stream.of(connector.connections(), messenger.connections());
     }
 
     /** Fsyncs of the log store since the start; for benchmarks and metrics. */

@@ -6,8 +6,6 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.store.FailureText;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,19 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /**
- * Implements {@link Messenger}. A message from an event loop uses a connection on that loop, so forwarding a request
- * involves no other thread. A broken connection is reopened, and the target's name is then resolved again.
+ * Implements {@link Messenger} with one connection per target, which is separate from the Raft connection. A broken
+ * connection is reopened, and the target's name is then resolved again.
  */
 final class RaftMessenger implements Messenger, AutoCloseable {
     private static final Duration EPOCH_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Serves other threads, and event loops that are not connected yet. */
-    private final MemberConnector shared;
-
-    private final Map<EventLoop, MemberConnector> ofLoops = new ConcurrentHashMap<>();
+    private final MemberConnector connector;
     private final Map<String, Endpoint> endpoints = new ConcurrentHashMap<>();
     private final HandshakeVerifier handshakeVerifier;
     /** The identity of a group's local replica, empty when there is none. */
@@ -44,11 +38,7 @@ final class RaftMessenger implements Messenger, AutoCloseable {
     RaftMessenger(HandshakeVerifier handshakeVerifier, IntFunction<OptionalInt> identities) {
         this.handshakeVerifier = handshakeVerifier;
         this.identities = identities;
-        shared = connector(MemberNetwork.LOOPS);
-    }
-
-    private MemberConnector connector(EventLoopGroup loops) {
-        return new MemberConnector(MemberConnections.forMessenger(handshakeVerifier, loops));
+        connector = new MemberConnector(MemberConnections.forMessenger(handshakeVerifier));
     }
 
     @Override
@@ -89,13 +79,8 @@ final class RaftMessenger implements Messenger, AutoCloseable {
             result.completeExceptionally(new NotSentException("not sent to the standalone server, which has no port"));
             return result;
         }
-        OutboundConnection own = connectionOfCurrentLoop(target);
-        if (own != null) {
-            invoke(own, envelope, timeout, new Reply(target, result));
-            return result;
-        }
-        shared.connect(target).whenComplete((connected, failure) -> {
-            OutboundConnection connection = shared.connections().find(target);
+        connector.connect(target).whenComplete((connected, failure) -> {
+            OutboundConnection connection = connector.connections().find(target);
             if (connection != null) {
                 invoke(connection, envelope, timeout, new Reply(target, result));
             } else {
@@ -104,20 +89,6 @@ final class RaftMessenger implements Messenger, AutoCloseable {
             }
         });
         return result;
-    }
-
-    /** Returns null if there is none yet, and then opens one for later messages if the member is reachable. */
-    private OutboundConnection connectionOfCurrentLoop(Endpoint target) {
-        EventLoop loop = MemberNetwork.currentLoop();
-        if (loop == null) {
-            return null;
-        }
-        MemberConnector own = ofLoops.computeIfAbsent(loop, this::connector);
-        OutboundConnection connection = own.connections().find(target);
-        if (connection == null && shared.connections().find(target) != null) {
-            own.connect(target);
-        }
-        return connection;
     }
 
     private static void invoke(OutboundConnection connection, Envelope envelope, Duration timeout, Reply reply) {
@@ -156,8 +127,8 @@ final class RaftMessenger implements Messenger, AutoCloseable {
         }
     }
 
-    Stream<MemberConnections> connections() {
-        return Stream.concat(Stream.of(shared), ofLoops.values().stream()).map(MemberConnector::connections);
+    MemberConnections connections() {
+        return connector.connections();
     }
 
     /** Responds to an inbound envelope, on a network thread. */
@@ -230,6 +201,6 @@ final class RaftMessenger implements Messenger, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        connections().forEach(MemberConnections::close);
+        connector.close();
     }
 }

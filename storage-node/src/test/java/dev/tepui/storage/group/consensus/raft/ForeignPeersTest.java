@@ -168,7 +168,7 @@ class ForeignPeersTest {
     }
 
     private OutboundConnection connectWithoutHandshake() throws RemotingException, InterruptedException {
-        return OutboundConnection.open(PeerIds.endpoint(left.address), MemberNetwork.LOOPS, 1 << 20);
+        return OutboundConnection.open(PeerIds.endpoint(left.address), 1 << 20);
     }
 
     private static List<Message> raftMessages(String peer) {

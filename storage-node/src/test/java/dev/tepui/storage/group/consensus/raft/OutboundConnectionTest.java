@@ -33,8 +33,7 @@ class OutboundConnectionTest {
     @BeforeEach
     void connect() throws Exception {
         member = new ServerSocket(0, 1, InetAddress.getByName("127.0.11.5"));
-        connection = OutboundConnection.open(
-                new Endpoint("127.0.11.5", member.getLocalPort()), MemberNetwork.LOOPS, 64 << 10);
+        connection = OutboundConnection.open(new Endpoint("127.0.11.5", member.getLocalPort()), 64 << 10);
     }
 
     @AfterEach

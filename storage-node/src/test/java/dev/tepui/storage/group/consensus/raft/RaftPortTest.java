@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.property.Seed;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -156,36 +154,6 @@ class RaftPortTest {
         for (Socket socket : silent) {
             socket.close();
         }
-    }
-
-    @Test
-    void shouldReceiveRepliesOnTheEventLoopThatSentTheRequest() throws Exception {
-        two.consensus.messenger().handle(CompletableFuture::completedFuture);
-        Vertx vertx = Vertx.vertx();
-        try {
-            Context loop = vertx.getOrCreateContext();
-
-            // The first requests use the shared connection.
-            await().atMost(Pool.PATIENCE).until(() -> repliesOn(loop).get());
-        } finally {
-            vertx.close().await(10, TimeUnit.SECONDS);
-        }
-        assertThat(send(new byte[] {1})).containsExactly(1);
-    }
-
-    private CompletableFuture<Boolean> repliesOn(Context loop) {
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        loop.runOnContext(ignored -> {
-            Thread sender = Thread.currentThread();
-            CompletableFuture<byte[]> reply = one.consensus
-                    .messenger()
-                    .send(two.address, new byte[1], TIMEOUT)
-                    .toCompletableFuture();
-            boolean isPending = !reply.isDone();
-            reply.whenComplete((bytes, failure) ->
-                    result.complete(isPending && failure == null && sender.equals(Thread.currentThread())));
-        });
-        return result;
     }
 
     private void assertAlive() {
