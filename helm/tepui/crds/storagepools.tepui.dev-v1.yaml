@@ -1543,7 +1543,8 @@ spec:
               replicationGroups:
                 description: "The initial number of replication groups, from 1 to\
                   \ 256. The pool splits groups automatically when it needs more.\
-                  \ Defaults to 3 per cell. Immutable after the pool has bootstrapped."
+                  \ Defaults to 1 per cell, or 1 for every 4 CPUs of a member's limit,\
+                  \ up to 3 per cell. Immutable after the pool has bootstrapped."
                 format: "int32"
                 maximum: 256.0
                 minimum: 1.0

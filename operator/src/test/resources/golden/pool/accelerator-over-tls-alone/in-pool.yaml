@@ -15,6 +15,7 @@ spec:
 status:
   formed: true
   poolID: pool-uid
+  initialReplicationGroups: 3
   cells: 1
   accelerator:
     endpoint: dax://default.shop.svc.cluster.local:8111

@@ -13,4 +13,5 @@ spec:
 status:
   formed: true
   poolID: pool-uid
+  initialReplicationGroups: 3
   cells: 1

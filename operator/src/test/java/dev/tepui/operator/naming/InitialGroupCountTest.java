@@ -9,6 +9,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Members restart when this number changes, so it must not change after the pool is bootstrapped. */
@@ -36,16 +37,20 @@ class InitialGroupCountTest {
         assertThat(InitialGroupCount.of(pool)).isEqualTo(5);
     }
 
-    @ParameterizedTest
-    @CsvSource({"500m, 2", "7, 2", "8000m, 4", "64, 6"})
-    void shouldGiveLargeMembersMoreGroups(String cpuLimit, int groups) {
+    @Test
+    void shouldGiveLargeMembersMoreGroups() {
         pool.getSpec().setCells(2);
+
+        assertThat(Stream.of("500m", "7", "8000m", "64").map(this::groupsWithCpuLimit))
+                .containsExactly(2, 2, 4, 6);
+    }
+
+    private int groupsWithCpuLimit(String limit) {
         pool.getSpec()
                 .setResources(new ResourceRequirementsBuilder()
-                        .addToLimits("cpu", new Quantity(cpuLimit))
+                        .addToLimits("cpu", new Quantity(limit))
                         .build());
-
-        assertThat(InitialGroupCount.of(pool)).isEqualTo(groups);
+        return InitialGroupCount.of(pool);
     }
 
     @Test
