@@ -12,9 +12,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 
 /**
  * A view of the store that holds a group's locks, prepared parts and commitments in memory. Every write checks a lock,
@@ -32,7 +33,10 @@ public final class OpenTransactions implements ReadView {
 
     private final Store store;
     private final List<Store.Range> ranges;
-    private final ConcurrentSkipListMap<byte[], byte[]> records = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+
+    /** Only the applying thread changes it. Changes and scans are guarded by this. */
+    private final NavigableMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
+
     private final SequencedMap<Bytes, Optional<byte[]>> items = new LinkedHashMap<>();
 
     /** Loads the group's records. Every later write to them must be reported to {@link #written}. */
@@ -105,7 +109,7 @@ public final class OpenTransactions implements ReadView {
     }
 
     /** Follows a batch that the store has applied. */
-    public void written(WriteBatch batch) {
+    public synchronized void written(WriteBatch batch) {
         for (WriteBatch.Change change : batch.changes()) {
             switch (change) {
                 case WriteBatch.Put(var family, var key, var value) -> written(family, key, value);
@@ -133,13 +137,13 @@ public final class OpenTransactions implements ReadView {
         }
     }
 
-    /** Scans the records of one kind in ascending order. It may or may not see concurrent writes. */
+    /** Scans the records of one kind in ascending order. */
     @Override
-    public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
+    public synchronized Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
         if (!ascending || !holds(family, from)) {
             throw new IllegalArgumentException("only the records of open transactions can be scanned");
         }
-        return new Records(records.subMap(from, to).entrySet().iterator());
+        return new Records(new TreeMap<>(records.subMap(from, to)).entrySet().iterator());
     }
 
     private final class Records implements Cursor {
