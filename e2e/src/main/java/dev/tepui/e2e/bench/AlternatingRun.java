@@ -35,6 +35,9 @@ final class AlternatingRun {
         }
         for (Contender contender : contenders) {
             contender.takeTurn(() -> measureIdleUsage(contender));
+            PeerResults results = contender.results();
+            double plateau = results.get(Figure.WRITES).orElseThrow();
+            results.put(Figure.FIRST_WINDOW, 100 * results.curve().getFirst() / plateau);
         }
     }
 

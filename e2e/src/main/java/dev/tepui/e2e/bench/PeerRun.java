@@ -47,9 +47,6 @@ final class PeerRun {
                     .run(Load.closed(connections, size.warmUp().window()))
                     .perSecond());
         }
-        results.put(
-                Figure.FIRST_WINDOW,
-                100 * results.curve().getFirst() / results.curve().getLast());
     }
 
     /** Measures the write throughput after a warm-up; see {@link #saturate}. */

@@ -9,8 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs once that a member has become unreachable, once a minute that it still is, and once that it is reachable again.
- * Every group has its own connections and retries them several times a second, so the attempts of all groups are
- * combined here. Thread-safe.
+ * Each connection is retried several times a second, so the attempts of all connections are combined here. Thread-safe.
  */
 final class UnreachableMembers {
     /** Shared by the whole process, because the logging framework creates {@link UnreachableMemberFilter}. */
