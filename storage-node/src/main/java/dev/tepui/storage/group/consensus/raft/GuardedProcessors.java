@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** JRaft's processors for AppendEntries and RequestVote messages, wrapped with a {@link VoteGuard}. */
 final class GuardedProcessors {
@@ -71,7 +72,7 @@ final class GuardedProcessors {
         @Override
         public Message processRequest0(
                 RaftServerService service, AppendEntriesRequest request, RpcRequestClosure done) {
-            guard.onLeader(request.getGroupId());
+            guard.onLeader(request.getGroupId(), request.getTerm());
             if (!arrivals.test(service, request)) {
                 // The leader retries shortly.
                 return RpcFactoryHelper.responseFactory()
@@ -93,21 +94,29 @@ final class GuardedProcessors {
     static final class Vote extends RequestVoteRequestProcessor {
         private final VoteGuard guard;
         private final Function<RaftServerService, List<PeerId>> known;
+        private final ToLongFunction<RaftServerService> ledTerm;
 
         /**
          * Creates the processor.
          *
          * @param known returns the voters in a replica's latest configuration; empty before it has one
+         * @param ledTerm returns the last term in which a replica has led its group
          */
-        Vote(Executor executor, VoteGuard guard, Function<RaftServerService, List<PeerId>> known) {
+        Vote(
+                Executor executor,
+                VoteGuard guard,
+                Function<RaftServerService, List<PeerId>> known,
+                ToLongFunction<RaftServerService> ledTerm) {
             super(executor);
             this.guard = guard;
             this.known = known;
+            this.ledTerm = ledTerm;
         }
 
         @Override
         public Message processRequest0(RaftServerService service, RequestVoteRequest request, RpcRequestClosure done) {
-            if (!guard.mayVote(request.getGroupId())) {
+            long led = ledTerm.applyAsLong(service);
+            if (!guard.mayVote(request.getGroupId(), led)) {
                 return rejection();
             }
             if (request.getPreVote()) {
@@ -116,7 +125,7 @@ final class GuardedProcessors {
             Message response = super.processRequest0(service, request, done);
             // A leader's message may have been acknowledged between the check above and the vote. JRaft rejects any
             // later one, because the vote has raised the term.
-            return guard.mayVote(request.getGroupId()) ? response : rejection();
+            return guard.mayVote(request.getGroupId(), led) ? response : rejection();
         }
 
         private Message preVote(RaftServerService voter, RequestVoteRequest request) {

@@ -72,6 +72,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
     private volatile long applyingNanos;
     private volatile long leaderChanges;
     private long leaderTerm;
+    private volatile long ledTerm;
     private volatile String failure;
     private volatile LeaderCommit leaderCommit;
 
@@ -146,9 +147,8 @@ final class JRaftStateMachine extends StateMachineAdapter {
      * @return false if the replica must not accept them, because it needs a Raft snapshot instead
      */
     static boolean admitEntries(RaftServerService replica, AppendEntriesRequest request) {
-        // Null while the replica starts.
-        NodeOptions options = ((NodeImpl) replica).getOptions();
-        if (options == null || !(options.getFsm() instanceof JRaftStateMachine machine)) {
+        JRaftStateMachine machine = of(replica);
+        if (machine == null) {
             return true;
         }
         boolean isWholeLog = request.getPrevLogIndex() == 0 && request.getEntriesCount() > 0;
@@ -160,6 +160,18 @@ final class JRaftStateMachine extends StateMachineAdapter {
             machine.leaderCommit = new LeaderCommit(request.getCommittedIndex(), System.nanoTime());
         }
         return true;
+    }
+
+    /** Returns the last term in which a replica has led its group since it started; 0 if it has not. */
+    static long ledTerm(RaftServerService replica) {
+        JRaftStateMachine machine = of(replica);
+        return machine == null ? 0 : machine.ledTerm;
+    }
+
+    /** Returns null while the replica starts. */
+    private static JRaftStateMachine of(RaftServerService replica) {
+        NodeOptions options = ((NodeImpl) replica).getOptions();
+        return options != null && options.getFsm() instanceof JRaftStateMachine machine ? machine : null;
     }
 
     static StateMachine.Arrival arrival(AppendEntriesRequest request) {
@@ -317,6 +329,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
     @Override
     public synchronized void onLeaderStart(long term) {
         countLeader(term);
+        ledTerm = term;
         delegate.lead(term);
         listener.onLead(term);
     }

@@ -76,7 +76,8 @@ final class RaftPort implements AutoCloseable {
                         new GuardedProcessors.Vote(
                                 raft,
                                 guard,
-                                replica -> ((NodeImpl) replica).getCurrentConf().listPeers()),
+                                replica -> ((NodeImpl) replica).getCurrentConf().listPeers(),
+                                JRaftStateMachine::ledTerm),
                         new TimeoutNowRequestProcessor(raft),
                         new ReadIndexRequestProcessor(raft),
                         new PingRequestProcessor(raft),

@@ -12,28 +12,41 @@ import java.util.function.LongSupplier;
  * it heard from a leader. JRaft enforces this only for pre-votes, and a vote request can arrive much later than its
  * pre-vote.
  *
- * <p>A process that has just started does not know its last leader contact, so it waits for the same time. Thread-safe.
+ * <p>A process that has just started does not know its last leader contact, so it waits for the same time. A replica
+ * that has led the group since its last contact does not wait, because its election proves that all earlier leases have
+ * ended. It can therefore transfer its leadership at once. Thread-safe.
  */
 final class VoteGuard {
     private final long rejectNanos;
     private final LongSupplier nanoTime;
-    private final long startedNanos;
-    private final Map<String, Long> heardNanos = new ConcurrentHashMap<>();
+    private final Contact start;
+    private final Map<String, Contact> contacts = new ConcurrentHashMap<>();
+
+    /** The time of the last message from a leader, and the highest term of all such messages. */
+    private record Contact(long nanos, long term) {
+        Contact latest(Contact other) {
+            return new Contact(other.nanos - nanos > 0 ? other.nanos : nanos, Math.max(term, other.term));
+        }
+    }
 
     VoteGuard(int electionTimeoutMs, LongSupplier nanoTime) {
         this.rejectNanos = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs);
         this.nanoTime = nanoTime;
-        this.startedNanos = nanoTime.getAsLong();
+        this.start = new Contact(nanoTime.getAsLong(), 0);
     }
 
     /** Records that a leader's message is about to be handled and possibly acknowledged. */
-    void onLeader(String group) {
-        heardNanos.put(group, nanoTime.getAsLong());
+    void onLeader(String group, long term) {
+        contacts.merge(group, new Contact(nanoTime.getAsLong(), term), Contact::latest);
     }
 
-    /** Returns whether no leader lease of the group can currently depend on this node. */
-    boolean mayVote(String group) {
-        long lastHeard = heardNanos.getOrDefault(group, startedNanos);
-        return nanoTime.getAsLong() - lastHeard >= rejectNanos;
+    /**
+     * Returns whether no leader lease of the group can currently depend on this node.
+     *
+     * @param ledTerm the last term in which the running replica has led the group; 0 if it never has
+     */
+    boolean mayVote(String group, long ledTerm) {
+        Contact last = contacts.getOrDefault(group, start);
+        return ledTerm > last.term() || nanoTime.getAsLong() - last.nanos() >= rejectNanos;
     }
 }

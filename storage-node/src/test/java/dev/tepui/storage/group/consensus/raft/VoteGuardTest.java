@@ -17,13 +17,15 @@ class VoteGuardTest {
 
     private long nowMs = 5_000;
     private long term = 7;
+    private long ledTerm;
     private int asked;
     private Runnable meanwhile = () -> {};
     private final VoteGuard guard = new VoteGuard(1000, () -> TimeUnit.MILLISECONDS.toNanos(nowMs));
     private List<PeerId> known = List.of(new PeerId("127.0.0.1", 1));
     private boolean granted = true;
     private String candidate;
-    private final GuardedProcessors.Vote votes = new GuardedProcessors.Vote(Runnable::run, guard, replica -> known);
+    private final GuardedProcessors.Vote votes =
+            new GuardedProcessors.Vote(Runnable::run, guard, replica -> known, replica -> ledTerm);
     /** A replica that grants every vote, or none. */
     private final RaftServerService replica = (RaftServerService) Proxy.newProxyInstance(
             RaftServerService.class.getClassLoader(), new Class<?>[] {RaftServerService.class}, (p, method, args) -> {
@@ -36,7 +38,7 @@ class VoteGuardTest {
     @Test
     void shouldRejectVotesForAnElectionTimeoutAfterLeaderContact() {
         nowMs += 10_000;
-        guard.onLeader(GROUP);
+        guard.onLeader(GROUP, 6);
         nowMs += 999;
         assertThat(vote(GROUP, false)).isEqualTo(respond(0, false));
         assertThat(vote(GROUP, true)).isEqualTo(respond(0, false));
@@ -46,9 +48,24 @@ class VoteGuardTest {
     }
 
     @Test
+    void shouldVoteAtOnceAfterLeadingInALaterTerm() {
+        guard.onLeader(GROUP, 5);
+        ledTerm = 6;
+        assertThat(vote(GROUP, false)).isEqualTo(respond(7, true));
+    }
+
+    @Test
+    void shouldRejectVotesAfterContactWithALaterLeader() {
+        ledTerm = 5;
+        guard.onLeader(GROUP, 6);
+        guard.onLeader(GROUP, 4);
+        assertThat(vote(GROUP, false)).isEqualTo(respond(0, false));
+    }
+
+    @Test
     void shouldTrackGroupsSeparately() {
         nowMs += 1000;
-        guard.onLeader(GROUP);
+        guard.onLeader(GROUP, 6);
         assertThat(vote("tepui-2", false)).isEqualTo(respond(7, true));
     }
 
@@ -68,7 +85,7 @@ class VoteGuardTest {
     @Test
     void shouldWithholdAVoteAfterConcurrentLeaderContact() {
         nowMs += 1000;
-        meanwhile = () -> guard.onLeader(GROUP);
+        meanwhile = () -> guard.onLeader(GROUP, 6);
         assertThat(vote(GROUP, false)).isEqualTo(respond(0, false));
         assertThat(asked).isOne();
     }
