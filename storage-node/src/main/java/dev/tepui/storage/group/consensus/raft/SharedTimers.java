@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import com.alipay.sofa.jraft.core.Scheduler;
 import com.alipay.sofa.jraft.util.SPI;
 import com.alipay.sofa.jraft.util.timer.DefaultRaftTimerFactory;
 import com.alipay.sofa.jraft.util.timer.DefaultTimer;
@@ -36,6 +37,11 @@ public final class SharedTimers extends DefaultRaftTimerFactory {
         } catch (Exception failure) {
             throw new IllegalStateException("a Raft timer failed", failure);
         }
+    }
+
+    @Override
+    public Scheduler getRaftScheduler(boolean shared, int threads, String name) {
+        return new AlignedScheduler(super.getRaftScheduler(shared, threads, name));
     }
 
     @Override
