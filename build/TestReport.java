@@ -3,6 +3,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
@@ -15,10 +16,12 @@ import org.w3c.dom.NodeList;
 final class TestReport {
     private static final String UNSUPPORTED = "(Unsupported environment|Disabled on operating system): .*";
     private static final int SLOWEST = 10;
+    private static final int EXCERPT_LINES = 12;
+    private static final int EXCERPT_COLUMNS = 240;
 
     private final Map<String, Set<String>> skippedByReason = new TreeMap<>();
     private final Map<String, Double> secondsByClass = new TreeMap<>();
-    private final Set<String> failedTests = new TreeSet<>();
+    private final Map<String, String> messageByFailedTest = new TreeMap<>();
     private int passed;
     private int failed;
     private int skipped;
@@ -41,9 +44,10 @@ final class TestReport {
     private void add(Element test) {
         String type = test.getAttribute("classname").replaceAll("^dev\\.tepui\\.|\\(.*\\)$", "");
         secondsByClass.merge(type, Double.parseDouble(test.getAttribute("time").replace(",", "")), Double::sum);
-        if (child(test, "failure") != null || child(test, "error") != null) {
+        Element failure = child(test, child(test, "failure") != null ? "failure" : "error");
+        if (failure != null) {
             failed++;
-            failedTests.add(type + "#" + test.getAttribute("name"));
+            messageByFailedTest.put(type + "#" + test.getAttribute("name"), failure.getTextContent());
         } else if (child(test, "skipped") != null) {
             skipped++;
             skippedByReason
@@ -69,6 +73,15 @@ final class TestReport {
                 .replaceFirst("^(\\S+Exception: )?(Assumption failed: )?", "");
     }
 
+    /** Returns the first lines of a failure, and the frames of test classes in its stack trace. */
+    private static String excerpt(String failure) {
+        return failure.lines()
+                .filter(line -> !line.isBlank() && (!line.startsWith("\t") || line.contains("Test.java:")))
+                .limit(EXCERPT_LINES)
+                .map(line -> "  " + line.substring(0, Math.min(line.length(), EXCERPT_COLUMNS)) + "\n")
+                .collect(Collectors.joining());
+    }
+
     /** Prints the report and returns whether the run passes. */
     private boolean print() {
         if (secondsByClass.size() > SLOWEST) {
@@ -85,7 +98,7 @@ final class TestReport {
             System.out.println("The run fails, because a test may be skipped only if the machine cannot support it.");
             System.out.println("build/install-clients installs missing tools; add --nightly for slow tests.");
         }
-        failedTests.forEach(test -> System.out.println("Failed: " + test));
+        messageByFailedTest.forEach((test, message) -> System.out.print("Failed: " + test + "\n" + excerpt(message)));
         if (failed > 0) {
             System.out.println("The output of each test class is in target/surefire-reports of its module.");
         }
