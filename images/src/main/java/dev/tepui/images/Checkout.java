@@ -1,5 +1,6 @@
 package dev.tepui.images;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
@@ -30,11 +31,11 @@ public record Checkout(Path root) {
         return file;
     }
 
-    /** The jars of a directory, sorted by name. */
+    /** The jars of a directory, sorted by name. Tepui's come first, because one replaces a class of JRaft. */
     List<Path> jars(String directory) {
         try (Stream<Path> files = Files.walk(built(directory))) {
             return files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
+                    .sorted(Comparator.comparing((Path jar) -> !jar.getFileName().toString().startsWith("tepui-")).thenComparing(Comparator.naturalOrder()))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
