@@ -14,7 +14,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Contender implements AutoCloseable {
     private static final Duration RECOVERS_WITHIN = Duration.ofMinutes(1);
-    private static final Duration POLL = Duration.ofMillis(50);
 
     private final ReplicatedTarget cluster;
     private final Client client;
@@ -62,31 +61,31 @@ final class Contender implements AutoCloseable {
 
     /** Resumes the system, waits until every member accepts writes, does the work and pauses the system again. */
     <T> T takeTurn(Turn<T> work) throws IOException {
-        target().processes().forEach(ChildProcess::resume);
         try {
-            LockSupport.parkNanos(settling.toNanos());
-            for (InetSocketAddress address : target().addresses()) {
-                awaitWrite(address);
-            }
+            resume();
             return work.run();
         } finally {
             target().processes().forEach(ChildProcess::pause);
         }
     }
 
-    private void awaitWrite(InetSocketAddress address) throws IOException {
-        long deadline = System.nanoTime() + RECOVERS_WITHIN.toNanos();
-        while (true) {
-            try (SequentialConnection connection =
-                    new SequentialConnection(address, client.put().connect(address))) {
-                connection.send(client.put().request(0));
-                return;
-            } catch (IOException leaderless) {
-                if (System.nanoTime() > deadline) {
-                    throw leaderless;
-                }
-                LockSupport.parkNanos(POLL.toNanos());
-            }
+    private void resume() {
+        target().processes().forEach(ChildProcess::resume);
+        LockSupport.parkNanos(settling.toNanos());
+        for (InetSocketAddress address : target().addresses()) {
+            target().processes()
+                    .getFirst()
+                    .awaitUntil(address + " accepts a write", () -> acceptsWrite(address), RECOVERS_WITHIN);
+        }
+    }
+
+    private boolean acceptsWrite(InetSocketAddress address) {
+        try (SequentialConnection connection =
+                new SequentialConnection(address, client.put().connect(address))) {
+            connection.send(client.put().request(0));
+            return true;
+        } catch (IOException leaderless) {
+            return false;
         }
     }
 
@@ -110,9 +109,8 @@ final class Contender implements AutoCloseable {
     }
 
     /** Resumes the system for good, for the measurements that replace its processes. */
-    ReplicatedTarget release() throws IOException {
-        takeTurn(() -> null);
-        target().processes().forEach(ChildProcess::resume);
+    ReplicatedTarget release() {
+        resume();
         return cluster;
     }
 
