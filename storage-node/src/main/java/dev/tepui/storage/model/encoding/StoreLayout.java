@@ -149,9 +149,7 @@ public final class StoreLayout {
     public static byte[] itemCollection(int group, int table, int hash, Bytes partition) {
         byte[] bytes = partition.array();
         return new BinaryWriter(bytes.length + 10)
-                .putInt(group)
-                .putInt(table)
-                .putShort(hash)
+                .putRaw(itemCollectionsFrom(group, table, hash))
                 .putRaw(bytes)
                 .toByteArray();
     }
@@ -165,12 +163,12 @@ public final class StoreLayout {
 
     /** REQUESTS: a request of an epoch. */
     public static byte[] request(int group, long epoch, UUID id) {
-        return new BinaryWriter(28)
-                .putInt(group)
-                .putLong(epoch)
-                .putLong(id.getMostSignificantBits())
-                .putLong(id.getLeastSignificantBits())
-                .toByteArray();
+        return withId(requestsFrom(group, epoch), id);
+    }
+
+    /** REQUESTS: the epoch in a key, or in the first key of an epoch. */
+    public static long epochOfRequest(byte[] key) {
+        return ByteBuffer.wrap(key).getLong(Integer.BYTES);
     }
 
     /** REQUESTS: the first key of an epoch. */
@@ -347,7 +345,7 @@ public final class StoreLayout {
 
     /** TRANSACTIONS: the commit decision of a transaction. */
     public static byte[] commitment(int group, UUID transaction) {
-        return transaction(group, COMMITMENT, transaction);
+        return withId(commitmentsFrom(group), transaction);
     }
 
     /** TRANSACTIONS: the first key of the commitments. */
@@ -362,11 +360,7 @@ public final class StoreLayout {
 
     /** TRANSACTIONS: the cancellation record of a transaction in an epoch. */
     public static byte[] cancelled(int group, long epoch, UUID transaction) {
-        return new BinaryWriter(29)
-                .putRaw(cancelledFrom(group, epoch))
-                .putLong(transaction.getMostSignificantBits())
-                .putLong(transaction.getLeastSignificantBits())
-                .toByteArray();
+        return withId(cancelledFrom(group, epoch), transaction);
     }
 
     /** TRANSACTIONS: the first key of the transactions that have been cancelled in an epoch. */
@@ -380,7 +374,7 @@ public final class StoreLayout {
 
     /** TRANSACTIONS: a group's part of a transaction. */
     public static byte[] prepared(int group, UUID transaction) {
-        return transaction(group, PREPARED, transaction);
+        return withId(preparedFrom(group), transaction);
     }
 
     /** TRANSACTIONS: the first key of the prepared parts. */
@@ -393,13 +387,22 @@ public final class StoreLayout {
         return new BinaryWriter(5).putInt(group).putByte(PREPARED + 1).toByteArray();
     }
 
-    private static byte[] transaction(int group, int kind, UUID transaction) {
-        return new BinaryWriter(21)
-                .putInt(group)
-                .putByte(kind)
-                .putLong(transaction.getMostSignificantBits())
-                .putLong(transaction.getLeastSignificantBits())
+    private static byte[] withId(byte[] prefix, UUID id) {
+        return new BinaryWriter(prefix.length + 16)
+                .putRaw(prefix)
+                .putLong(id.getMostSignificantBits())
+                .putLong(id.getLeastSignificantBits())
                 .toByteArray();
+    }
+
+    /** TRANSACTIONS: the first key of the locks. */
+    public static byte[] locksFrom(int group) {
+        return new BinaryWriter(5).putInt(group).putByte(LOCK).toByteArray();
+    }
+
+    /** TRANSACTIONS: a key after the locks. */
+    public static byte[] locksEnd(int group) {
+        return new BinaryWriter(5).putInt(group).putByte(LOCK + 1).toByteArray();
     }
 
     /** TRANSACTIONS: the lock of an item. */

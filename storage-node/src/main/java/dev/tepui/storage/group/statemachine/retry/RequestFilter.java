@@ -1,11 +1,14 @@
 package dev.tepui.storage.group.statemachine.retry;
 
+import static dev.tepui.storage.model.encoding.StoreLayout.epochOfRequest;
+
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,9 +38,13 @@ public final class RequestFilter {
 
     /** Returns false if the store certainly has no such key in {@link Family#REQUESTS}. */
     public boolean mayContain(byte[] key) {
-        BitSet bits = epochs.computeIfAbsent(epoch(key), this::filterIfEmpty).orElse(null);
-        for (int probe = 0; bits != null && probe < PROBES; probe++) {
-            if (!bits.get(bit(key, probe))) {
+        BitSet bits =
+                epochs.computeIfAbsent(epochOfRequest(key), this::filterIfEmpty).orElse(null);
+        if (bits == null) {
+            return true;
+        }
+        for (int bit : bits(key)) {
+            if (!bits.get(bit)) {
                 return false;
             }
         }
@@ -55,29 +62,30 @@ public final class RequestFilter {
     public void written(WriteBatch batch) {
         for (WriteBatch.Change change : batch.changes()) {
             if (change instanceof WriteBatch.Put put && put.family() == Family.REQUESTS) {
-                epochs.getOrDefault(epoch(put.key()), Optional.empty()).ifPresent(bits -> add(bits, put.key()));
+                epochs.getOrDefault(epochOfRequest(put.key()), Optional.empty())
+                        .ifPresent(bits -> add(bits, put.key()));
             } else if (change instanceof WriteBatch.DeleteRange range && range.family() == Family.REQUESTS) {
-                epochs.keySet().removeIf(epoch -> epoch >= epoch(range.from()) && epoch < epoch(range.to()));
+                epochs.keySet()
+                        .removeIf(epoch -> epoch >= epochOfRequest(range.from()) && epoch < epochOfRequest(range.to()));
             }
         }
     }
 
     private static void add(BitSet bits, byte[] key) {
-        for (int probe = 0; probe < PROBES; probe++) {
-            bits.set(bit(key, probe));
+        for (int bit : bits(key)) {
+            bits.set(bit);
         }
     }
 
-    private static long epoch(byte[] key) {
-        return ByteBuffer.wrap(key).getLong(Integer.BYTES);
-    }
-
-    /** A key consists of the group, the epoch and the 16 bytes of a request's ID. */
-    private static int bit(byte[] key, int probe) {
-        ByteBuffer id = ByteBuffer.wrap(key).position(Integer.BYTES + Long.BYTES);
+    /** Returns the bits of a key, which ends with the 16 bytes of a request's ID. */
+    private static int[] bits(byte[] key) {
+        ByteBuffer id = ByteBuffer.wrap(key).position(key.length - 2 * Long.BYTES);
         long hash = (id.getLong() * MIXER + id.getLong()) * MIXER;
-        long keys =
-                epoch(key) < ClientRequests.FIRST_EPOCH ? RequestHistory.EPOCH_ENTRIES : ClientRequests.EPOCH_ENTRIES;
-        return (int) ((hash >>> (44 - 20 * probe)) & (BITS_PER_KEY * keys - 1));
+        long keys = epochOfRequest(key) < ClientRequests.FIRST_EPOCH
+                ? RequestHistory.EPOCH_ENTRIES
+                : ClientRequests.EPOCH_ENTRIES;
+        int[] bits = new int[PROBES];
+        Arrays.setAll(bits, probe -> (int) ((hash >>> (44 - 20 * probe)) & (BITS_PER_KEY * keys - 1)));
+        return bits;
     }
 }

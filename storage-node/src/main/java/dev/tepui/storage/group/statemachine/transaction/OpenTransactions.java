@@ -8,7 +8,6 @@ import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +42,9 @@ public final class OpenTransactions implements ReadView {
     public OpenTransactions(Store store, int group) {
         this.store = store;
         ranges = List.of(
-                range(StoreLayout.lock(group, 0, 0, new Bytes(new byte[0]))),
-                range(StoreLayout.preparedFrom(group)),
-                range(StoreLayout.commitmentsFrom(group)));
+                range(StoreLayout.locksFrom(group), StoreLayout.locksEnd(group)),
+                range(StoreLayout.preparedFrom(group), StoreLayout.preparedEnd(group)),
+                range(StoreLayout.commitmentsFrom(group), StoreLayout.commitmentsEnd(group)));
         for (Store.Range range : ranges) {
             try (Cursor cursor = store.scan(Family.TRANSACTIONS, range.from(), range.to(), true)) {
                 while (cursor.next()) {
@@ -55,11 +54,7 @@ public final class OpenTransactions implements ReadView {
         }
     }
 
-    /** Returns the range of all keys with the same group and kind, which are the first five bytes. */
-    private static Store.Range range(byte[] key) {
-        byte[] from = Arrays.copyOf(key, Integer.BYTES + 1);
-        byte[] to = from.clone();
-        to[Integer.BYTES]++;
+    private static Store.Range range(byte[] from, byte[] to) {
         return new Store.Range(Family.TRANSACTIONS, from, to);
     }
 
@@ -143,27 +138,35 @@ public final class OpenTransactions implements ReadView {
         if (!ascending || !holds(family, from)) {
             throw new IllegalArgumentException("only the records of open transactions can be scanned");
         }
-        return new Records(new TreeMap<>(records.subMap(from, to)).entrySet().iterator());
+        return new Records(records.subMap(from, true, to, false));
     }
 
+    /** Also returns records that are added after the scan has begun, if they are ahead of its position. */
     private final class Records implements Cursor {
-        private final Iterator<Map.Entry<byte[], byte[]>> remaining;
+        private final NavigableMap<byte[], byte[]> range;
         private byte[] key;
         private byte[] value;
 
-        Records(Iterator<Map.Entry<byte[], byte[]>> remaining) {
-            this.remaining = remaining;
+        Records(NavigableMap<byte[], byte[]> range) {
+            this.range = range;
         }
 
         @Override
         public boolean next() {
-            value = null;
-            while (value == null && remaining.hasNext()) {
-                Map.Entry<byte[], byte[]> entry = remaining.next();
+            for (Map.Entry<byte[], byte[]> entry = following(); entry != null; entry = following()) {
                 key = entry.getKey();
                 value = resolve(key, entry.getValue());
+                if (value != null) {
+                    return true;
+                }
             }
-            return value != null;
+            return false;
+        }
+
+        private Map.Entry<byte[], byte[]> following() {
+            synchronized (OpenTransactions.this) {
+                return key == null ? range.firstEntry() : range.higherEntry(key);
+            }
         }
 
         @Override

@@ -65,7 +65,7 @@ final class StatisticsCache {
             write.run();
             return;
         }
-        begin(changes);
+        begin(() -> changes.forEach(this::evict));
         List<WriteBatch.Change> written = List.of();
         try {
             write.run();
@@ -77,9 +77,12 @@ final class StatisticsCache {
 
     /** Runs a write that may change any key. */
     void writeAny(Runnable write) {
-        WriteBatch all = new WriteBatch();
-        all.deleteRange(Family.STATISTICS, ABSENT, ABSENT);
-        write(all, write);
+        begin(values::clear);
+        try {
+            write.run();
+        } finally {
+            end(List.of());
+        }
     }
 
     private static boolean affects(WriteBatch.Change change) {
@@ -90,10 +93,10 @@ final class StatisticsCache {
         };
     }
 
-    private synchronized void begin(List<WriteBatch.Change> changes) {
+    private synchronized void begin(Runnable eviction) {
         writers++;
         writes++;
-        changes.forEach(this::evict);
+        eviction.run();
     }
 
     private void evict(WriteBatch.Change change) {
