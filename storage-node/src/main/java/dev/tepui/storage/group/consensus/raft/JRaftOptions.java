@@ -6,8 +6,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates the JRaft options that are the same for all groups. */
 final class JRaftOptions {
-    private static final int RPC_CONNECT_TIMEOUT_MS = 300;
-
     /** Bounds what a group that is catching up queues ahead of other groups' messages on the shared connection. */
     private static final int MESSAGES_IN_FLIGHT_MAX = 8;
 
@@ -21,8 +19,6 @@ final class JRaftOptions {
         options.setSharedTimerPool(true);
         options.setRpcProcessorThreadPoolSize(3);
         options.setAppendEntriesExecutors(new SerialExecutors());
-        // A new connection is tested with a ping, and elections wait for its response.
-        options.setRpcConnectTimeoutMs(RPC_CONNECT_TIMEOUT_MS);
         options.setRpcInstallSnapshotTimeout((int) TimeUnit.MINUTES.toMillis(30));
         options.setDisableCli(true);
         options.setRaftOptions(raft(settings));

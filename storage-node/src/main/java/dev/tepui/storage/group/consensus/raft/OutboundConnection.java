@@ -128,7 +128,7 @@ final class OutboundConnection extends FrameHandler {
         }
     }
 
-    /** Sends a request and blocks until its response arrives. */
+    /** Sends a request and blocks until its response arrives. The caller must not hold a group's lock. */
     Object call(Object request, long timeoutMillis) throws RemotingException {
         CompletableFuture<Object> result = new CompletableFuture<>();
         send(request, timeoutMillis, (response, failure) -> result.complete(failure == null ? response : failure));

@@ -1,12 +1,15 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
@@ -20,8 +23,12 @@ final class PromptRpcClient implements RpcClient {
 
     @Override
     public boolean init(RpcOptions options) {
-        connector = ((GroupServices) ((NodeOptions) options).getServiceFactory()).connector();
+        use(((GroupServices) ((NodeOptions) options).getServiceFactory()).connector());
         return true;
+    }
+
+    void use(MemberConnector connectorOfNode) {
+        connector = connectorOfNode;
     }
 
     @Override
@@ -46,10 +53,21 @@ final class PromptRpcClient implements RpcClient {
     @Override
     public void registerConnectEventListener(ReplicatorGroup group) {}
 
+    /**
+     * Connects for JRaft's only blocking request, the ping that tests a new connection. The handshake has tested it
+     * already, so nothing is sent. JRaft pings while it holds the group's lock, which the event loop may need.
+     */
     @Override
     public Object invokeSync(Endpoint endpoint, Object request, InvokeContext context, long timeoutMs)
             throws RemotingException {
-        return connection(endpoint).call(request, timeoutMs);
+        if (!(request instanceof PingRequest)) {
+            throw new IllegalArgumentException(
+                    "cannot wait for the response to a " + request.getClass().getName());
+        }
+        connection(endpoint);
+        return ErrorResponse.newBuilder()
+                .setErrorCode(RaftError.SUCCESS.getNumber())
+                .build();
     }
 
     @Override

@@ -80,6 +80,7 @@ final class RaftPort implements AutoCloseable {
                                 JRaftStateMachine::ledTerm),
                         new TimeoutNowRequestProcessor(raft),
                         new ReadIndexRequestProcessor(raft),
+                        // Only members of earlier releases send pings.
                         new PingRequestProcessor(raft),
                         new InstallSnapshotRequestProcessor(snapshots),
                         new GetFileRequestProcessor(files))

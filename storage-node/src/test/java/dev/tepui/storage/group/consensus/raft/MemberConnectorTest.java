@@ -3,6 +3,8 @@ package dev.tepui.storage.group.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,33 @@ class MemberConnectorTest {
 
             reconnected.get(20, TimeUnit.SECONDS);
             assertThat(connector.connections().find(member)).isNotNull();
+        }
+    }
+
+    /** The event loop may be waiting for the lock that JRaft holds while it tests a connection. */
+    @Test
+    void shouldTestAConnectionWhileItsEventLoopIsBlocked(@TempDir Path directory) throws Exception {
+        CompletableFuture<Void> lock = new CompletableFuture<>();
+        try (Pool pool = new Pool(directory, 1, 1, Long.MAX_VALUE).startAll();
+                MemberConnector connector = connector(Pool.IDENTITY)) {
+            Endpoint member = PeerIds.endpoint(pool.members.getFirst().address);
+            connector.connectWithRetries(member).get(20, TimeUnit.SECONDS);
+            PromptRpcClient client = new PromptRpcClient();
+            client.use(connector);
+            connector
+                    .connections()
+                    .find(member)
+                    .channel()
+                    .eventLoop()
+                    .execute(lock.completeOnTimeout(null, 20, TimeUnit.SECONDS)::join);
+
+            Object response = client.invokeSync(
+                    member, PingRequest.newBuilder().setSendTimestamp(1).build(), 1_000);
+
+            assertThat(lock.complete(null))
+                    .as("the event loop was still blocked")
+                    .isTrue();
+            assertThat(((ErrorResponse) response).getErrorCode()).isZero();
         }
     }
 }
