@@ -1,12 +1,12 @@
 package dev.tepui.images;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,11 +35,15 @@ public record Checkout(Path root) {
     List<Path> jars(String directory) {
         try (Stream<Path> files = Files.walk(built(directory))) {
             return files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted(Comparator.comparing((Path jar) -> !jar.getFileName().toString().startsWith("tepui-")).thenComparing(Comparator.naturalOrder()))
+                    .sorted(Comparator.comparing(Checkout::isThirdParty).thenComparing(Comparator.naturalOrder()))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean isThirdParty(Path jar) {
+        return !jar.getFileName().toString().startsWith("tepui-");
     }
 
     /** The storage node's own jar. */
