@@ -32,6 +32,8 @@ final class Envelope {
 
     /** Asks for the recovery epoch, whatever the sender's is. The reply is: number 8 · whether it is complete 1. */
     static final byte EPOCH = 8;
+    /** A {@link CombinedHeartbeat}. */
+    static final byte HEARTBEATS = 9;
 
     private final byte kind;
     private final byte[] payload;

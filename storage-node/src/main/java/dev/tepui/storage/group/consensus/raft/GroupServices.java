@@ -19,7 +19,7 @@ final class GroupServices extends DefaultJRaftServiceFactory {
 
     private final Logs logs;
     private final LogStore store;
-    private final MemberConnector connector;
+    private final PromptRpcClient.Peers peers;
     private final int group;
     private final Endpoint endpoint;
     private final Path exports;
@@ -29,21 +29,25 @@ final class GroupServices extends DefaultJRaftServiceFactory {
     GroupServices(
             Logs logs,
             LogStore store,
-            MemberConnector connector,
+            PromptRpcClient.Peers peers,
             Path exports,
             ExportingSnapshotStorage.Sources sources) {
         this.logs = logs;
         this.store = store;
-        this.connector = connector;
+        this.peers = peers;
         this.group = sources.machine().group();
-        this.endpoint = PeerIds.endpoint(connector.connections().ownAddress());
+        this.endpoint = PeerIds.endpoint(peers.connector().connections().ownAddress());
         this.exports = exports;
         this.sources = sources;
         this.votes = new GroupMetaStorage(store, group);
     }
 
     MemberConnector connector() {
-        return connector;
+        return peers.connector();
+    }
+
+    PromptRpcClient.Peers peers() {
+        return peers;
     }
 
     /** Returns the services of a started replica. */

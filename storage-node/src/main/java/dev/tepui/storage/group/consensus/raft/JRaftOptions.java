@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates the JRaft options that are the same for all groups. */
 final class JRaftOptions {
+    static final int HEARTBEATS_PER_ELECTION_TIMEOUT = 5;
+
     /** Bounds what a group that is catching up queues ahead of other groups' messages on the shared connection. */
     private static final int MESSAGES_IN_FLIGHT_MAX = 8;
 
@@ -30,7 +32,7 @@ final class JRaftOptions {
         options.setSync(true);
         options.setSyncMeta(true);
         options.setOpenStatistics(false);
-        options.setElectionHeartbeatFactor(5);
+        options.setElectionHeartbeatFactor(HEARTBEATS_PER_ELECTION_TIMEOUT);
         options.setMaxElectionDelayMs(settings.electionTimeoutMs() / 2);
         // Ring buffers hold in-flight proposals, which are bounded. JRaft's default takes megabytes per group.
         options.setDisruptorBufferSize(Math.max(1024, 2 * Integer.highestOneBit(settings.proposalsInFlightMax())));

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
@@ -73,6 +74,9 @@ final class JRaftStateMachine extends StateMachineAdapter {
     private volatile long leaderChanges;
     private long leaderTerm;
     private volatile long ledTerm;
+    /** The term of the leader that this replica currently follows; otherwise 0. */
+    private volatile long followedTerm;
+
     private volatile String failure;
     private volatile LeaderCommit leaderCommit;
 
@@ -160,6 +164,19 @@ final class JRaftStateMachine extends StateMachineAdapter {
             machine.leaderCommit = new LeaderCommit(request.getCommittedIndex(), System.nanoTime());
         }
         return true;
+    }
+
+    /** Notifies a replica's state machine of a repeated heartbeat. Returns false unless it follows in that term. */
+    static boolean admitHeartbeat(NodeImpl replica, long term, long committed) {
+        JRaftStateMachine machine = of(replica);
+        boolean follows = machine != null
+                && machine.followedTerm == term
+                && replica.getNodeState() == State.STATE_FOLLOWER
+                && GroupServices.of(replica).term() == term;
+        if (follows) {
+            machine.leaderCommit = new LeaderCommit(committed, System.nanoTime());
+        }
+        return follows;
     }
 
     /** Returns the last term in which a replica has led its group since it started; 0 if it has not. */
@@ -345,7 +362,14 @@ final class JRaftStateMachine extends StateMachineAdapter {
     @Override
     public void onStartFollowing(LeaderChangeContext context) {
         countLeader(context.getTerm());
+        followedTerm = context.getTerm();
         listener.onFollow(context.getTerm());
+    }
+
+    @Override
+    public void onStopFollowing(LeaderChangeContext context) {
+        followedTerm = 0;
+        super.onStopFollowing(context);
     }
 
     @Override

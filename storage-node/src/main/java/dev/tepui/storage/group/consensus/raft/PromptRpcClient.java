@@ -8,10 +8,13 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,15 +23,20 @@ final class PromptRpcClient implements RpcClient {
     private static final Logger LOG = LoggerFactory.getLogger(PromptRpcClient.class);
 
     private volatile MemberConnector connector;
+    private volatile IdleFollowers followers;
+
+    /** The node's connections, and the state of this replica's followers. */
+    record Peers(MemberConnector connector, IdleFollowers followers) {}
 
     @Override
     public boolean init(RpcOptions options) {
-        use(((GroupServices) ((NodeOptions) options).getServiceFactory()).connector());
+        use(((GroupServices) ((NodeOptions) options).getServiceFactory()).peers());
         return true;
     }
 
-    void use(MemberConnector connectorOfNode) {
-        connector = connectorOfNode;
+    void use(Peers peers) {
+        connector = peers.connector();
+        followers = peers.followers();
     }
 
     @Override
@@ -74,13 +82,51 @@ final class PromptRpcClient implements RpcClient {
     public void invokeAsync(
             Endpoint endpoint, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws RemotingException {
-        connection(endpoint).send(request, timeoutMs, (response, failure) -> {
+        if (request instanceof AppendEntriesRequest append) {
+            append(endpoint, append, timeoutMs, handlerOf(endpoint, callback));
+        } else {
+            connection(endpoint).send(request, timeoutMs, handlerOf(endpoint, callback));
+        }
+    }
+
+    private void append(
+            Endpoint endpoint, AppendEntriesRequest request, long timeoutMs, BiConsumer<Object, Throwable> handler)
+            throws RemotingException {
+        IdleFollower follower = followers.at(endpoint);
+        if (followers.mayHoldHeartbeats()
+                && follower.tryHold(request, () -> sendHeld(endpoint, request, timeoutMs, handler))) {
+            return;
+        }
+        Runnable resumeHeartbeats = follower.onSend(request);
+        try {
+            connection(endpoint).send(request, timeoutMs, (response, failure) -> {
+                if (response instanceof AppendEntriesResponse result && result.getSuccess()) {
+                    follower.onAcknowledged(request);
+                }
+                handler.accept(response, failure);
+            });
+        } finally {
+            resumeHeartbeats.run();
+        }
+    }
+
+    private void sendHeld(
+            Endpoint endpoint, AppendEntriesRequest heartbeat, long timeoutMs, BiConsumer<Object, Throwable> handler) {
+        try {
+            connection(endpoint).send(heartbeat, timeoutMs, handler);
+        } catch (RemotingException notSent) {
+            handler.accept(null, notSent);
+        }
+    }
+
+    private static BiConsumer<Object, Throwable> handlerOf(Endpoint endpoint, InvokeCallback callback) {
+        return (response, failure) -> {
             try {
                 callback.executor().execute(() -> callback.complete(response, failure));
             } catch (RejectedExecutionException stopped) {
                 LOG.debug("discarding a response to a stopped replica member={}", endpoint, stopped);
             }
-        });
+        };
     }
 
     private OutboundConnection connection(Endpoint endpoint) throws RemotingException {

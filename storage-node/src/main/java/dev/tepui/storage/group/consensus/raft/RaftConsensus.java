@@ -71,6 +71,7 @@ public final class RaftConsensus implements Consensus {
     private final Map<Integer, RaftReplica> replicas = new ConcurrentHashMap<>();
     private final LatencyHistogram commitLatency = new LatencyHistogram();
     private final LogPurge purge;
+    private final HeartbeatSender heartbeats;
     private final RaftRecovery recovery;
     private boolean closed;
 
@@ -111,6 +112,7 @@ public final class RaftConsensus implements Consensus {
             throw e;
         }
         purge = new LogPurge(settings, store, replicas.values());
+        heartbeats = new HeartbeatSender(settings, replicas.values(), connector.connections());
         recovery = new RaftRecovery(new RaftRecovery.Parts(
                 settings,
                 pool.version(),
@@ -193,7 +195,7 @@ public final class RaftConsensus implements Consensus {
         ClosureExecutor.register(PeerIds.groupName(spec.group()));
         NodeImpl node = new NodeImpl(PeerIds.groupName(spec.group()), self);
         replica.attach(node, machine, commitLatency);
-        if (!initialize(node, options(spec, identity, machine))) {
+        if (!initialize(node, options(spec, replica))) {
             node.shutdown();
             StoreException rejected = store.failure();
             String reason = rejected != null ? rejected.getMessage() : machine.failure();
@@ -203,6 +205,7 @@ public final class RaftConsensus implements Consensus {
                     rejected,
                     rejected != null && rejected.unwritable());
         }
+        JRaftFields.stopReadScanner(node);
         replicas.put(spec.group(), replica);
         replica.onMembers(node.getCurrentConf());
         return replica;
@@ -272,14 +275,16 @@ public final class RaftConsensus implements Consensus {
         return identity;
     }
 
-    private NodeOptions options(GroupSpec spec, int identity, JRaftStateMachine machine) {
+    private NodeOptions options(GroupSpec spec, RaftReplica replica) {
         NodeOptions options = JRaftOptions.node(settings);
-        if (identity == PeerIds.BOOTSTRAPPER) {
+        if (replica.identity() == PeerIds.BOOTSTRAPPER) {
             options.setInitialConf(PeerIds.bootstrappers(spec.voters(), spec.learners()));
         }
-        options.setFsm(machine);
-        ExportingSnapshotStorage.Sources sources = new ExportingSnapshotStorage.Sources(machine, storageThreads);
-        options.setServiceFactory(new GroupServices(logs, store, connector, exports(), sources));
+        options.setFsm(replica.machine());
+        ExportingSnapshotStorage.Sources sources =
+                new ExportingSnapshotStorage.Sources(replica.machine(), storageThreads);
+        PromptRpcClient.Peers peers = new PromptRpcClient.Peers(connector, replica.followers());
+        options.setServiceFactory(new GroupServices(logs, store, peers, exports(), sources));
         options.setLogUri("shared");
         options.setRaftMetaUri("shared");
         options.setSnapshotUri(snapshots(spec.group()).toString());
@@ -464,6 +469,7 @@ public final class RaftConsensus implements Consensus {
                                 .start(task)))
                 .toList();
         stopping.forEach(CompletableFuture::join);
+        heartbeats.close();
         connector.close();
         messenger.close();
         port.close();

@@ -56,6 +56,7 @@ final class RaftPort implements AutoCloseable {
     private final Endpoint endpoint;
     private final HandshakeVerifier handshakeVerifier;
     private final BiConsumer<Envelope, RpcContext> onEnvelope;
+    private final VoteGuard guard;
     private final Map<String, RpcProcessor<?>> processors = new HashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(MemberNetwork.LOOPS.next(), true);
     private final List<ThreadPoolExecutor> pools;
@@ -70,7 +71,7 @@ final class RaftPort implements AutoCloseable {
         ThreadPoolExecutor snapshots = ThreadPools.pool("raft-snapshot", SNAPSHOT_THREADS);
         ThreadPoolExecutor files = ThreadPools.pool("raft-file", FILE_THREADS);
         pools = List.of(raft, snapshots, files);
-        VoteGuard guard = new VoteGuard(settings.electionTimeoutMs(), System::nanoTime);
+        guard = new VoteGuard(settings.electionTimeoutMs(), System::nanoTime);
         List.of(
                         new GuardedProcessors.Append(raft, guard, JRaftStateMachine::admitEntries),
                         new GuardedProcessors.Vote(
@@ -128,7 +129,12 @@ final class RaftPort implements AutoCloseable {
     /** An envelope is handled on the network thread, so that a forwarded request waits for no other thread. */
     private void dispatch(Object request, RpcContext context) {
         if (request instanceof Envelope envelope) {
-            onEnvelope.accept(envelope, context);
+            if (envelope.kind() == Envelope.HEARTBEATS
+                    && handshakeVerifier.rejectionReason(context.getConnection()) == null) {
+                context.sendResponse(CombinedHeartbeat.respond(envelope.payload(), endpoint, guard));
+            } else {
+                onEnvelope.accept(envelope, context);
+            }
             return;
         }
         String name = request.getClass().getName();

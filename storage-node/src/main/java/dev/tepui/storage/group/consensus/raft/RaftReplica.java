@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
@@ -42,6 +41,8 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     /** The number of membership changes in progress. Until they end, the current configuration may be uncommitted. */
     private final AtomicInteger changes = new AtomicInteger();
+
+    private final IdleFollowers followers = new IdleFollowers(() -> !barriers.isEmpty());
 
     private volatile NodeImpl node;
     private volatile LeaderLease lease;
@@ -78,6 +79,10 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     JRaftStateMachine machine() {
         return machine;
+    }
+
+    IdleFollowers followers() {
+        return followers;
     }
 
     int identity() {
@@ -154,6 +159,13 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
             result.completeExceptionally(new NotLeaderException(group));
         }
         return result.whenComplete((passed, failure) -> barriers.remove(result));
+    }
+
+    /** Completes the barriers that JRaft has overlooked. Non-blocking; call it periodically. */
+    void scanBarriers() {
+        if (!barriers.isEmpty()) {
+            RaftThreads.execute(() -> JRaftFields.scanReads(node));
+        }
     }
 
     /** Returns whether no other replica can currently lead the group. */
@@ -416,31 +428,9 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         barriers.forEach(barrier -> barrier.completeExceptionally(new NotLeaderException(group)));
     }
 
-    /**
-     * Works around a JRaft bug that keeps the former sole voter of a group from starting elections if it loses the
-     * second voter while adding it. JRaft steps down, then checks the old configuration, finds all its members alive,
-     * and records an infinitely late time as its last leader contact (1.4.1, {@code handleStepDownTimeout} and
-     * {@code checkDeadNodes0}). The group would have no leader until this process ends. A vote request of a later term
-     * resets that time, even if the vote is denied, as it is for this one with its empty log.
-     */
     @Override
     public void onMajorityLost() {
-        NodeImpl started = node;
-        if (started.getCurrentConf().size() != 2) {
-            return;
-        }
-        String self = started.getNodeId().getPeerId().toString();
-        RequestVoteRequest candidate = RequestVoteRequest.newBuilder()
-                .setGroupId(started.getGroupId())
-                .setServerId(self)
-                .setPeerId(self)
-                .setTerm(term + 1)
-                .setLastLogIndex(0)
-                .setLastLogTerm(0)
-                .setPreVote(false)
-                .build();
-        // Not on this thread: JRaft checks the old configuration under the lock that this call needs.
-        Thread.ofVirtual().start(() -> started.handleRequestVoteRequest(candidate));
+        LostSecondVoter.allowElections(node, term);
     }
 
     @Override

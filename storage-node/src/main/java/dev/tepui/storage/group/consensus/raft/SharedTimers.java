@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import com.alipay.sofa.jraft.core.Scheduler;
 import com.alipay.sofa.jraft.util.SPI;
 import com.alipay.sofa.jraft.util.timer.DefaultRaftTimerFactory;
 import com.alipay.sofa.jraft.util.timer.DefaultTimer;
@@ -37,11 +36,6 @@ public final class SharedTimers extends DefaultRaftTimerFactory {
         } catch (Exception failure) {
             throw new IllegalStateException("a Raft timer failed", failure);
         }
-    }
-
-    @Override
-    public Scheduler getRaftScheduler(boolean shared, int threads, String name) {
-        return new AlignedScheduler(super.getRaftScheduler(shared, threads, name));
     }
 
     @Override

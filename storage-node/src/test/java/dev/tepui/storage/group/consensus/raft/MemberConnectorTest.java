@@ -47,7 +47,7 @@ class MemberConnectorTest {
             Endpoint member = PeerIds.endpoint(pool.members.getFirst().address);
             connector.connectWithRetries(member).get(20, TimeUnit.SECONDS);
             PromptRpcClient client = new PromptRpcClient();
-            client.use(connector);
+            client.use(new PromptRpcClient.Peers(connector, new IdleFollowers(() -> false)));
             connector
                     .connections()
                     .find(member)
