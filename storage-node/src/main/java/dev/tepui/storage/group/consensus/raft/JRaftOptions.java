@@ -19,7 +19,8 @@ final class JRaftOptions {
         // Purging is triggered by what was applied, not by the clock: see LogPurge.
         options.setSnapshotIntervalSecs(0);
         options.setSharedTimerPool(true);
-        options.setRpcProcessorThreadPoolSize(3);
+        // JRaft keeps a third of these threads forever, for each group.
+        options.setRpcProcessorThreadPoolSize(2);
         options.setAppendEntriesExecutors(new SerialExecutors());
         options.setRpcInstallSnapshotTimeout((int) TimeUnit.MINUTES.toMillis(30));
         options.setDisableCli(true);

@@ -79,6 +79,11 @@ final class RaftMessenger implements Messenger, AutoCloseable {
             result.completeExceptionally(new NotSentException("not sent to the standalone server, which has no port"));
             return result;
         }
+        OutboundConnection open = connector.connections().find(target);
+        if (open != null) {
+            invoke(open, envelope, timeout, new Reply(target, result));
+            return result;
+        }
         connector.connect(target).whenComplete((connected, failure) -> {
             OutboundConnection connection = connector.connections().find(target);
             if (connection != null) {
