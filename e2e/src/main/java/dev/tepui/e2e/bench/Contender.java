@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -72,19 +73,28 @@ final class Contender implements AutoCloseable {
     private void resume() {
         target().processes().forEach(ChildProcess::resume);
         LockSupport.parkNanos(settling.toNanos());
-        for (InetSocketAddress address : target().addresses()) {
+        target().addresses().forEach(this::awaitWrite);
+    }
+
+    private void awaitWrite(InetSocketAddress address) {
+        AtomicReference<IOException> lastFailure = new AtomicReference<>();
+        try {
             target().processes()
                     .getFirst()
-                    .awaitUntil(address + " accepts a write", () -> acceptsWrite(address), RECOVERS_WITHIN);
+                    .awaitUntil(
+                            address + " accepts a write", () -> acceptsWrite(address, lastFailure), RECOVERS_WITHIN);
+        } catch (IllegalStateException notMet) {
+            throw new IllegalStateException(notMet.getMessage(), lastFailure.get());
         }
     }
 
-    private boolean acceptsWrite(InetSocketAddress address) {
+    private boolean acceptsWrite(InetSocketAddress address, AtomicReference<IOException> lastFailure) {
         try (SequentialConnection connection =
                 new SequentialConnection(address, client.put().connect(address))) {
             connection.send(client.put().request(0));
             return true;
         } catch (IOException leaderless) {
+            lastFailure.set(leaderless);
             return false;
         }
     }

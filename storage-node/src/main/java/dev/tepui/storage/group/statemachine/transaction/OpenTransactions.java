@@ -33,7 +33,7 @@ public final class OpenTransactions implements ReadView {
     private final Store store;
     private final List<Store.Range> ranges;
 
-    /** Only the applying thread changes it. Changes and scans are guarded by this. */
+    /** Only the applying thread changes it. Changes and cursors are guarded by this. */
     private final NavigableMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
 
     private final SequencedMap<Bytes, Optional<byte[]>> items = new LinkedHashMap<>();
@@ -134,7 +134,7 @@ public final class OpenTransactions implements ReadView {
 
     /** Scans the records of one kind in ascending order. */
     @Override
-    public synchronized Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
+    public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
         if (!ascending || !holds(family, from)) {
             throw new IllegalArgumentException("only the records of open transactions can be scanned");
         }
