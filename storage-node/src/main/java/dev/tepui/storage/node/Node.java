@@ -12,6 +12,7 @@ import dev.tepui.storage.background.importexport.ImportExportContext;
 import dev.tepui.storage.background.job.AttemptJournal;
 import dev.tepui.storage.background.sink.HttpPoster;
 import dev.tepui.storage.background.sink.SinkConsumers;
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.model.identity.ExternalCredentials;
@@ -472,5 +473,9 @@ public final class Node implements AutoCloseable {
     /** Waits for a startup or shutdown step. Failures during shutdown are reported elsewhere. */
     private static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
+    }
+
+    List<Replica> replicas() {
+        return consensus.replicas();
     }
 }

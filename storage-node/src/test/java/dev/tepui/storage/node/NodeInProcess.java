@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.group.consensus.Replica;
 import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,6 +58,13 @@ public final class NodeInProcess implements AutoCloseable {
             node.close();
             throw new AssertionError("the node does not serve", failure);
         }
+    }
+
+    /** Starts to transfer the leadership of each data group that this node leads. A transfer may fail. */
+    public void transferLeaderships() {
+        node.replicas().stream()
+                .filter(replica -> replica.group() != Replica.CATALOGUE && replica.isLeader())
+                .forEach(replica -> replica.transferLeadership(null));
     }
 
     /** Returns the exit code for a startup failure. */

@@ -47,6 +47,9 @@ class AuthenticationTest {
     /** One in this many logins is by a new user, who is looked up in the index. */
     private static final int LOGINS_OF_A_USER = 10;
 
+    /** Leaders change during the test, as they do after a restart. */
+    private static final int ROUNDS_PER_TRANSFER = 25;
+
     private static final List<String> ADDRESSES = List.of("127.53.0.1", "127.53.0.2", "127.53.0.3");
     private static final List<String> ZONES = List.of("a", "b", "c");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -110,6 +113,7 @@ class AuthenticationTest {
 
     @Test
     void shouldNeverMissALoginOrALogout() throws Exception {
+
         AtomicInteger next = new AtomicInteger();
         List<CompletableFuture<Void>> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
@@ -122,6 +126,9 @@ class AuthenticationTest {
     private void logInAndOut(String address, AtomicInteger next) {
         try {
             for (int round = next.getAndIncrement(); round < ROUNDS; round = next.getAndIncrement()) {
+                if (round % ROUNDS_PER_TRANSFER == 0) {
+                    nodes.get(round / ROUNDS_PER_TRANSFER % nodes.size()).transferLeaderships();
+                }
                 logInAndOut(address, round);
             }
         } finally {

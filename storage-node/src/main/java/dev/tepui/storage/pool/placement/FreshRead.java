@@ -5,8 +5,6 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.ReadReply;
-import dev.tepui.storage.pool.message.MessageKind;
-import java.time.Duration;
 
 /**
  * An eventually consistent read that is sent to the leader because the local replica's log shows, or may contain, an
@@ -14,27 +12,24 @@ import java.time.Duration;
  * catch up, but only briefly, since a stale response is better than none.
  */
 final class FreshRead extends RoutedCall<ReadReply> {
-    /** The leader responds in about a millisecond. A node that has not heard from it for this long has no leader. */
-    static final Duration LEADER_TIMEOUT = Duration.ofSeconds(1);
-
     private final Read read;
-    private final long waitUntilMillis;
+    private final FreshnessWait wait;
 
     FreshRead(Router router, int group, Read read, long deadlineMillis) {
         super(router, group, deadlineMillis);
         this.read = read;
-        waitUntilMillis = router.scheduler().nowMillis() + LEADER_TIMEOUT.toMillis();
+        wait = new FreshnessWait(router, group);
     }
 
     @Override
     void attempt(int number) {
         String leader = router.local().replica(group).flatMap(Replica::leader).orElse(null);
         boolean caughtUp = !router.local().mayMiss(group, read, router.targets().index(group));
-        if (caughtUp || router.isLeaderless(group, leader)) {
+        if (caughtUp || wait.isOver(leader)) {
             readHere();
         } else if (leader == null || router.isSelf(leader)) {
             // A newly elected leader applies its log once it has committed its first entry.
-            retryOrReadLocally(leader, "no leader");
+            retry(false, "no leader");
         } else {
             ask(leader);
         }
@@ -42,34 +37,19 @@ final class FreshRead extends RoutedCall<ReadReply> {
 
     private void ask(String leader) {
         router.messenger()
-                .send(leader, Frame.request(MessageKind.READ_EVENTUAL, group, ReadCodec.encode(read)), LEADER_TIMEOUT)
-                .thenApply(FreshRead::reply)
-                .whenComplete((reply, failure) -> {
-                    if (failure == null) {
-                        complete(reply);
+                .send(leader, wait.request(ReadCodec.encode(read), false), FreshnessWait.LEADER_TIMEOUT)
+                .thenApply(Frame::parseResponse)
+                .thenAccept(response -> {
+                    if (response.status() == Frame.Status.OK) {
+                        complete(ReadCodec.decodeReadReply(response.body()));
                     } else {
-                        retryOrReadLocally(leader, leader + ": " + FailureText.of(failure));
+                        retry(false, leader + ": " + response.text());
                     }
+                })
+                .exceptionally(failure -> {
+                    retry(false, leader + ": " + FailureText.of(failure));
+                    return null;
                 });
-    }
-
-    private void retryOrReadLocally(String leader, String reason) {
-        if (router.scheduler().nowMillis() < waitUntilMillis) {
-            retry(false, reason);
-            return;
-        }
-        if (leader == null) {
-            router.leaderless(group);
-        }
-        readHere();
-    }
-
-    private static ReadReply reply(byte[] bytes) {
-        Frame.Response response = Frame.parseResponse(bytes);
-        if (response.status() != Frame.Status.OK) {
-            throw new IllegalStateException(response.text());
-        }
-        return ReadCodec.decodeReadReply(response.body());
     }
 
     private void readHere() {

@@ -4,19 +4,18 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.ReadReply;
-import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.message.MessageKind;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * An eventually consistent read of a group that this node cannot serve locally yet. It tries the other members in turn,
- * nearest first. A member that may miss an acknowledged write names the leader, which is tried once; if the leader is
- * unavailable, a stale response is accepted.
+ * nearest first. A member that may miss an acknowledged write names the leader, which is tried next. A stale response
+ * is accepted after {@link FreshnessWait}, or if the leader is unavailable.
  */
 final class NearRead extends RoutedCall<ReadReply> {
     private final Read read;
     private final byte[] bytes;
+    private final FreshnessWait wait;
 
     /** Attempts are sequential, so one thread at a time uses these fields. */
     private volatile String leader;
@@ -27,7 +26,7 @@ final class NearRead extends RoutedCall<ReadReply> {
         super(router, group, deadlineMillis);
         this.read = read;
         bytes = ReadCodec.encode(read);
-        acceptsStale = !router.poolVersion().isAtLeast(PoolVersion.FRESH_READS);
+        wait = new FreshnessWait(router, group);
     }
 
     @Override
@@ -51,17 +50,15 @@ final class NearRead extends RoutedCall<ReadReply> {
         if (leader != null) {
             String target = leader;
             leader = null;
-            ask(target, Frame.request(MessageKind.READ_EVENTUAL, group, bytes), FreshRead.LEADER_TIMEOUT, true);
+            byte[] request = wait.request(bytes, acceptsStale);
+            // Reset if the leader responds that it is behind.
+            acceptsStale = true;
+            ask(target, request, FreshnessWait.LEADER_TIMEOUT, true);
             return;
         }
         // Try the next member immediately, but back off before a second round.
         boolean othersLeft = number + 1 < nearest.size();
-        byte[] request = acceptsStale
-                ? Frame.request(MessageKind.READ_EVENTUAL, group, bytes)
-                : Frame.request(
-                        MessageKind.READ_FRESH,
-                        group,
-                        Frame.indexed(router.targets().index(group), bytes));
+        byte[] request = wait.request(bytes, acceptsStale);
         ask(nearest.get(number % nearest.size()), request, router.attemptTimeout(deadlineMillis), othersLeft);
     }
 
@@ -83,8 +80,8 @@ final class NearRead extends RoutedCall<ReadReply> {
         switch (response.status()) {
             case OK -> complete(ReadCodec.decodeReadReply(response.body()));
             case NOT_LEADER -> {
-                acceptsStale = true;
                 leader = response.text().isEmpty() ? null : response.text();
+                acceptsStale = wait.isOver(leader);
                 retry(true, target + " is behind");
             }
             default -> retry(othersLeft, target + ": " + response.text());

@@ -64,9 +64,6 @@ public final class Router implements Groups {
     /** The calls in flight, tracked so that each ends at its deadline whatever happens to its attempt. */
     private final Set<RoutedCall<?>> inFlight = ConcurrentHashMap.newKeySet();
 
-    /** Groups for which a read has timed out waiting for a leader. Later reads do not wait until there is one again. */
-    private final Set<Integer> leaderless = ConcurrentHashMap.newKeySet();
-
     private final AtomicLong callsInFlight = new AtomicLong();
     private final AtomicLong bytesInFlight = new AtomicLong();
     private final AtomicLong rejected = new AtomicLong();
@@ -304,21 +301,6 @@ public final class Router implements Groups {
 
     RoutingHints targets() {
         return targets;
-    }
-
-    /** Marks a group as having no leader for the foreseeable future. */
-    void leaderless(int group) {
-        leaderless.add(group);
-    }
-
-    /**
-     * Returns whether that mark still applies. {@code leader} is the local replica's leader, or null if it has none.
-     */
-    boolean isLeaderless(int group, String leader) {
-        if (leader != null) {
-            leaderless.remove(group);
-        }
-        return leaderless.contains(group);
     }
 
     boolean isSelf(String address) {

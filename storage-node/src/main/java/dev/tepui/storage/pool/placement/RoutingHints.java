@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
@@ -24,6 +25,9 @@ final class RoutingHints {
     private final Member self;
     private final AtomicReferenceArray<String> leaders;
     private final AtomicLongArray indexes;
+
+    /** For each group for which a read has timed out waiting for a leader, its known index at that time. */
+    private final Map<Integer, Long> leaderless = new ConcurrentHashMap<>();
 
     /** Rebuilt when the placement changes. */
     private volatile RoutingTable known;
@@ -133,5 +137,19 @@ final class RoutingHints {
 
     void learnIndex(int group, long index) {
         indexes.accumulateAndGet(group + 1, index, Math::max);
+    }
+
+    void learnLeaderless(int group) {
+        leaderless.put(group, index(group));
+    }
+
+    void forgetLeaderless(int group) {
+        leaderless.remove(group);
+    }
+
+    /** A group whose log has grown has had a leader in the meantime. */
+    boolean isLeaderless(int group) {
+        Long since = leaderless.get(group);
+        return since != null && since == index(group);
     }
 }

@@ -64,6 +64,7 @@ class RouterTest {
     /** Whether all replicas but the leader may miss a write. The response then identifies the node that served it. */
     private boolean behind;
 
+    private boolean leaderBehind;
     private String withoutReplica;
 
     private void world(long seed) {
@@ -132,7 +133,7 @@ class RouterTest {
 
         @Override
         public boolean mayMiss(int ofGroup, Read read, long known) {
-            return behind && !replica.isLeader();
+            return behind && (leaderBehind || !replica.isLeader());
         }
 
         @Override
@@ -341,6 +342,42 @@ class RouterTest {
         assertThat(await(read)).isEqualTo(new ReadReply.ItemIs(item("c0:1")));
     }
 
+    /** The other members follow a new leader before it has applied the last entries of its predecessor. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a0:1"})
+    void shouldWaitUntilANewLeaderHasAppliedItsLog(String memberWithoutReplica) {
+        world(1);
+        group.lead("c0:1");
+        withoutReplica = memberWithoutReplica;
+        behind = true;
+        leaderBehind = true;
+        CompletableFuture<ReadReply> read = routers.get(0).read(0, READ, false).toCompletableFuture();
+        time.pass(200);
+        assertThat(read).isNotDone();
+
+        leaderBehind = false;
+        assertThat(await(read)).isEqualTo(new ReadReply.ItemIs(item("c0:1")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a0:1"})
+    void shouldWaitForALeaderAgainAfterTheGroupHasHadOne(String memberWithoutReplica) {
+        world(1);
+        withoutReplica = memberWithoutReplica;
+        behind = true;
+        group.lead(null);
+        await(routers.get(0).read(0, READ, false));
+        group.lead("c0:1");
+        await(routers.get(0).write(0, put("x")));
+
+        group.lead(null);
+        CompletableFuture<ReadReply> read = routers.get(0).read(0, READ, false).toCompletableFuture();
+        time.pass(200);
+        assertThat(read).isNotDone();
+        group.lead("c0:1");
+        assertThat(await(read)).isEqualTo(new ReadReply.ItemIs(item("c0:1")));
+    }
+
     @Test
     void shouldAskTheLeaderWhenTheNearReplicaMayMissSomething() {
         world(1);
@@ -370,7 +407,7 @@ class RouterTest {
         network.stop(group.leader());
         long before = time.nowMillis();
         assertThat(await(routers.get(0).read(0, READ, false))).isEqualTo(new ReadReply.ItemIs(item("a0:1")));
-        assertThat(time.nowMillis() - before).isLessThanOrEqualTo(2 * FreshRead.LEADER_TIMEOUT.toMillis());
+        assertThat(time.nowMillis() - before).isLessThanOrEqualTo(2 * FreshnessWait.LEADER_TIMEOUT.toMillis());
 
         group.lead(null);
         assertThat(await(routers.get(2).read(0, READ, false))).isEqualTo(new ReadReply.ItemIs(item("c0:1")));

@@ -5,7 +5,6 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -43,7 +42,7 @@ final class CombinedHeartbeat {
     /** Passes a request to the replicas at {@code self}. It takes no group's lock, so it may run on an event loop. */
     static Envelope respond(byte[] request, Endpoint self, VoteGuard guard) {
         if (request.length % PART_BYTES != 0) {
-            return new Envelope(Envelope.REJECTED, "malformed".getBytes(StandardCharsets.UTF_8));
+            return Envelope.text(Envelope.REJECTED, "malformed");
         }
         ByteBuffer parts = ByteBuffer.wrap(request);
         byte[] acknowledgements = new byte[request.length / PART_BYTES];

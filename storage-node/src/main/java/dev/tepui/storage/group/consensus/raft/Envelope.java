@@ -43,6 +43,10 @@ final class Envelope {
         this.payload = payload;
     }
 
+    static Envelope text(byte kind, String text) {
+        return new Envelope(kind, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     byte kind() {
         return kind;
     }
@@ -60,7 +64,7 @@ final class Envelope {
 
     static Envelope decode(ByteBuf content) {
         if (!content.isReadable()) {
-            return new Envelope(REJECTED, "empty message".getBytes(StandardCharsets.UTF_8));
+            return text(REJECTED, "empty message");
         }
         return new Envelope(content.readByte(), ByteBufUtil.getBytes(content));
     }

@@ -9,7 +9,6 @@ import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.consensus.raft.Handshake.Self;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -120,7 +119,7 @@ final class HandshakeVerifier {
         } catch (IllegalArgumentException garbage) {
             objection = garbage.getMessage();
         }
-        return new Envelope(Envelope.WRONG_RECIPIENT, objection.getBytes(StandardCharsets.UTF_8));
+        return Envelope.text(Envelope.WRONG_RECIPIENT, objection);
     }
 
     /** Returns why a message on a connection is rejected, or null if it may be addressed to this node. */

@@ -148,20 +148,21 @@ final class RaftMessenger implements Messenger, AutoCloseable {
         }
         String objection = handshakeVerifier.rejectionReason(context.getConnection());
         if (objection != null) {
-            context.sendResponse(message(Envelope.REJECTED, objection));
+            context.sendResponse(Envelope.text(Envelope.REJECTED, objection));
             return;
         }
         switch (request.kind()) {
             case Envelope.REQUEST -> onRequest(request.payload(), context);
             case Envelope.IDENTITY -> context.sendResponse(identity(request.payload()));
-            default -> context.sendResponse(message(Envelope.REJECTED, "unknown kind of message " + request.kind()));
+            default ->
+                context.sendResponse(Envelope.text(Envelope.REJECTED, "unknown kind of message " + request.kind()));
         }
     }
 
     private void onRequest(byte[] payload, RpcContext context) {
         Handler current = handler;
         if (current == null || closed) {
-            context.sendResponse(message(Envelope.REJECTED, "the member is not serving requests"));
+            context.sendResponse(Envelope.text(Envelope.REJECTED, "the member is not serving requests"));
             return;
         }
         try {
@@ -169,9 +170,9 @@ final class RaftMessenger implements Messenger, AutoCloseable {
                     .whenComplete((reply, failure) -> context.sendResponse(
                             failure == null
                                     ? new Envelope(Envelope.REPLY, reply)
-                                    : message(Envelope.FAILED, FailureText.of(failure))));
+                                    : Envelope.text(Envelope.FAILED, FailureText.of(failure))));
         } catch (RuntimeException e) {
-            context.sendResponse(message(Envelope.FAILED, FailureText.of(e)));
+            context.sendResponse(Envelope.text(Envelope.FAILED, FailureText.of(e)));
         }
     }
 
@@ -183,20 +184,16 @@ final class RaftMessenger implements Messenger, AutoCloseable {
 
     private Envelope identity(byte[] payload) {
         if (payload.length != Integer.BYTES) {
-            return message(Envelope.REJECTED, "malformed");
+            return Envelope.text(Envelope.REJECTED, "malformed");
         }
         OptionalInt identity = identities.apply(ByteBuffer.wrap(payload).getInt());
         return identity.isEmpty()
-                ? message(Envelope.REJECTED, "the member has no replica of this group")
+                ? Envelope.text(Envelope.REJECTED, "the member has no replica of this group")
                 : new Envelope(
                         Envelope.REPLY,
                         ByteBuffer.allocate(Integer.BYTES)
                                 .putInt(identity.getAsInt())
                                 .array());
-    }
-
-    private static Envelope message(byte kind, String text) {
-        return new Envelope(kind, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String text(byte[] payload) {
