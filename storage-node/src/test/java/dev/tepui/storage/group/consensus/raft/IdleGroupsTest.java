@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,13 +57,18 @@ class IdleGroupsTest {
         awaitIdleLeader();
     }
 
+    /** A barrier may fail on a slow machine, and is then repeated. One that never completes fails the test. */
     @Test
     void shouldReadThroughAQuorumWithoutALease() {
-        soon().ignoreExceptions().untilAsserted(() -> {
+        soon().until(() -> {
             awaitIdleLeader();
             leader.sleptMillis.addAndGet(10_000);
-            assertThat(replica(leader).holdsLease()).isFalse();
-            assertThat(replica(leader).readBarrier()).succeedsWithin(5, TimeUnit.SECONDS);
+            boolean hadLease = replica(leader).holdsLease();
+            return replica(leader)
+                    .readBarrier()
+                    .handle((ignored, failure) -> failure == null && !hadLease)
+                    .toCompletableFuture()
+                    .get();
         });
     }
 
