@@ -20,16 +20,22 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends each peer one {@link CombinedHeartbeat} per heartbeat interval. An acknowledgement counts as that of a
  * heartbeat, so leases and failure detection are the same for idle groups. Any other outcome resumes JRaft's own
- * heartbeats, which then find out what has changed.
+ * heartbeats, which then find out what has changed. The timer's lateness sets the {@link TimeoutStretch}.
  */
 final class HeartbeatSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
 
     private final Collection<RaftReplica> replicas;
     private final MemberConnections connections;
-    private final int timeoutMillis;
+    private final int electionTimeoutMs;
+    private final long intervalMillis;
+    private final TimeoutStretch stretch = new TimeoutStretch();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("raft-heartbeats").daemon().factory());
+
+    // Accessed only by the timer.
+    private long dueMillis;
+    private int factor = 1;
 
     private record Repetition(
             IdleFollower follower,
@@ -41,13 +47,28 @@ final class HeartbeatSender implements AutoCloseable {
     HeartbeatSender(RaftSettings settings, Collection<RaftReplica> replicas, MemberConnections connections) {
         this.replicas = replicas;
         this.connections = connections;
-        timeoutMillis = settings.electionTimeoutMs() / 2;
-        long interval = settings.electionTimeoutMs() / JRaftOptions.HEARTBEATS_PER_ELECTION_TIMEOUT;
+        electionTimeoutMs = settings.electionTimeoutMs();
+        intervalMillis = electionTimeoutMs / JRaftOptions.HEARTBEATS_PER_ELECTION_TIMEOUT;
+        dueMillis = Utils.monotonicMs() + intervalMillis;
         timer.scheduleWithFixedDelay(
-                () -> RaftThreads.runAndReport(this::tick), interval, interval, TimeUnit.MILLISECONDS);
+                () -> RaftThreads.runAndReport(this::tick), intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private void stretchTimeouts() {
+        long now = Utils.monotonicMs();
+        int next = stretch.record(now - dueMillis);
+        dueMillis = now + intervalMillis;
+        replicas.forEach(replica -> JRaftFields.setElectionTimeout(replica.node(), next * electionTimeoutMs));
+        if (next != factor) {
+            factor = next;
+            LOG.info(
+                    "adapted the election timeout to the delay of this member's threads millis={}",
+                    next * electionTimeoutMs);
+        }
     }
 
     private void tick() {
+        stretchTimeouts();
         Map<Endpoint, List<Repetition>> due = new HashMap<>();
         for (RaftReplica replica : replicas) {
             replica.scanBarriers();
@@ -84,7 +105,10 @@ final class HeartbeatSender implements AutoCloseable {
         Envelope request = CombinedHeartbeat.request(
                 repetitions.stream().map(Repetition::part).toList());
         try {
-            connection.send(request, timeoutMillis, (response, failure) -> complete(repetitions, sentMillis, response));
+            connection.send(
+                    request,
+                    factor * electionTimeoutMs / 2,
+                    (response, failure) -> complete(repetitions, sentMillis, response));
         } catch (RemotingException e) {
             LOG.debug("cannot send a combined heartbeat member={}", member, e);
             complete(repetitions, sentMillis, null);

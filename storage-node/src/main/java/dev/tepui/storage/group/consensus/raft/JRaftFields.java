@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.util.ThreadId;
 import com.alipay.sofa.jraft.util.Utils;
 import java.lang.invoke.MethodHandles;
@@ -14,7 +15,8 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * Accesses the private fields of JRaft 1.4.1 that idle groups need. With a version that lacks one, no replica starts.
+ * Accesses the private fields of JRaft 1.4.1 that idle groups and stretched timeouts need. With a version that lacks
+ * one, no replica starts.
  */
 final class JRaftFields {
     private static final VarHandle LEADER_CONTACT = field(NodeImpl.class, "lastLeaderTimestamp", long.class);
@@ -24,6 +26,8 @@ final class JRaftFields {
     private static final VarHandle READS = field(NodeImpl.class, "readOnlyService", ReadOnlyService.class);
     private static final VarHandle READ_SCANNER =
             field(ReadOnlyServiceImpl.class, "scheduledExecutorService", ScheduledExecutorService.class);
+
+    private static final VarHandle VOTE_TIMER = field(NodeImpl.class, "voteTimer", RepeatedTimer.class);
 
     private JRaftFields() {}
 
@@ -38,6 +42,22 @@ final class JRaftFields {
     /** Postpones a follower's next election, as a heartbeat does. */
     static void recordLeaderContact(NodeImpl follower) {
         LEADER_CONTACT.setVolatile(follower, Utils.monotonicMs());
+    }
+
+    /**
+     * Sets how long a replica waits for its leader, for its followers and for votes. JRaft's own method takes the
+     * group's lock, also slows heartbeats down, and leaves a candidate's timeout unchanged.
+     */
+    static void setElectionTimeout(NodeImpl replica, int millis) {
+        if (replica.getOptions().getElectionTimeoutMs() != millis) {
+            replica.getOptions().setElectionTimeoutMs(millis);
+            ((RepeatedTimer) VOTE_TIMER.get(replica)).reset(millis);
+        }
+    }
+
+    /** Returns the {@link Utils#monotonicMs} at which the last message was sent that a follower has acknowledged. */
+    static long followerContactMillis(NodeImpl leader, PeerId follower) {
+        return ((ReplicatorGroup) REPLICATORS.get(leader)).getLastRpcSendTimestamp(follower);
     }
 
     /** Returns the replicator of a follower, or null if the replica no longer leads it. */

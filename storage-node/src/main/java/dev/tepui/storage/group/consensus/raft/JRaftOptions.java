@@ -11,6 +11,11 @@ final class JRaftOptions {
     /** Bounds what a group that is catching up queues ahead of other groups' messages on the shared connection. */
     private static final int MESSAGES_IN_FLIGHT_MAX = 8;
 
+    static {
+        // Otherwise every thread that has sent entries keeps buffers of up to 4 MiB. They filled a leader's heap.
+        System.setProperty("jraft.recyclers.maxCapacityPerThread", "0");
+    }
+
     private JRaftOptions() {}
 
     static NodeOptions node(RaftSettings settings) {

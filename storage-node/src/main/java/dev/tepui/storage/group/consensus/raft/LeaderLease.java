@@ -2,6 +2,7 @@ package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.Utils;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ final class LeaderLease {
     private final NodeImpl node;
     private final SuspendDetector suspendDetector;
     private final long useNanos;
+    private final long leaseMillis;
     private volatile Confirmation confirmation;
 
     /** A cached result of {@link #confirmedByAll} and its expiry. */
@@ -32,6 +34,7 @@ final class LeaderLease {
     LeaderLease(NodeImpl node, SuspendDetector suspendDetector, int electionTimeoutMs) {
         this.node = node;
         this.suspendDetector = suspendDetector;
+        this.leaseMillis = electionTimeoutMs * 9L / 10;
         this.useNanos = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / CONFIRMATION_PART;
     }
 
@@ -69,10 +72,16 @@ final class LeaderLease {
      */
     List<PeerId> alivePeers() {
         try {
-            return node.listAlivePeers();
+            // JRaft's own limit grows with a stretched election timeout, but the voters' promise does not.
+            return node.listAlivePeers().stream().filter(this::isWithinLease).toList();
         } catch (IllegalStateException notLeading) {
             LOG.debug("the replica is no longer the leader replica={}", node.getNodeId(), notLeading);
             return List.of();
         }
+    }
+
+    private boolean isWithinLease(PeerId peer) {
+        return peer.equals(node.getNodeId().getPeerId())
+                || Utils.monotonicMs() - JRaftFields.followerContactMillis(node, peer) <= leaseMillis;
     }
 }

@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,12 +26,17 @@ final class PromptRpcClient implements RpcClient {
     private volatile MemberConnector connector;
     private volatile IdleFollowers followers;
 
+    /** JRaft's own timeout for heartbeats does not follow a stretched election timeout. */
+    private volatile IntSupplier heartbeatTimeoutMillis = () -> 0;
+
     /** The node's connections, and the state of this replica's followers. */
     record Peers(MemberConnector connector, IdleFollowers followers) {}
 
     @Override
     public boolean init(RpcOptions options) {
-        use(((GroupServices) ((NodeOptions) options).getServiceFactory()).peers());
+        NodeOptions replica = (NodeOptions) options;
+        heartbeatTimeoutMillis = () -> replica.getElectionTimeoutMs() / 2;
+        use(((GroupServices) replica.getServiceFactory()).peers());
         return true;
     }
 
@@ -83,7 +89,11 @@ final class PromptRpcClient implements RpcClient {
             Endpoint endpoint, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws RemotingException {
         if (request instanceof AppendEntriesRequest append) {
-            append(endpoint, append, timeoutMs, handlerOf(endpoint, callback));
+            append(
+                    endpoint,
+                    append,
+                    Math.max(timeoutMs, heartbeatTimeoutMillis.getAsInt()),
+                    handlerOf(endpoint, callback));
         } else {
             connection(endpoint).send(request, timeoutMs, handlerOf(endpoint, callback));
         }

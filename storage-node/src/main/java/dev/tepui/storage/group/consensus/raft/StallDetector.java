@@ -13,7 +13,6 @@ final class StallDetector {
     private final RaftReplica replica;
     private final LogStore store;
     private final CommitMarks marks;
-    private final int electionTimeoutMs;
     private final long stalledAfterNanos;
     private long leaderSeenNanos = System.nanoTime();
 
@@ -29,7 +28,6 @@ final class StallDetector {
         this.replica = replica;
         this.store = store;
         this.marks = marks;
-        this.electionTimeoutMs = electionTimeoutMs;
         this.stalledAfterNanos = TimeUnit.MILLISECONDS.toNanos((long) STALLED_AFTER_TIMEOUTS * electionTimeoutMs);
     }
 
@@ -54,7 +52,7 @@ final class StallDetector {
     private long completeUntilMillis(long nowMillis) {
         if (replica.isLeader()) {
             // A leader that has lost its quorum takes up to two timeouts to notice.
-            return nowMillis - 2L * electionTimeoutMs;
+            return nowMillis - 2L * replica.node().getOptions().getElectionTimeoutMs();
         }
         if (replica.status().appliedIndex() < targetIndex) {
             return 0;

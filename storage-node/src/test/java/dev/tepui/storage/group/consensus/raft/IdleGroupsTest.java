@@ -3,6 +3,8 @@ package dev.tepui.storage.group.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.raft.CombinedHeartbeat.Part;
 import java.io.IOException;
@@ -47,6 +49,23 @@ class IdleGroupsTest {
                 .until(() -> isIdle(pool.leader(0)) && replica(pool.leader(0)).holdsLease());
 
         soon().until(() -> replica(pool.follower(0)).machine().leaderCommit().atNanos() - later > 0);
+    }
+
+    /** A member that is short of CPU stretches JRaft's timeout, while its voters still promise only the usual one. */
+    @Test
+    void shouldLimitTheLeaseWhateverTimeoutJRaftHas() {
+        soon().until(() -> {
+            NodeImpl node = replica(pool.leader(0)).node();
+            LeaderLease shorter = new LeaderLease(node, new SuspendDetector(10, System::nanoTime, () -> 0), 10);
+            return shorter.alivePeers().size() == 1
+                    && node.isLeader()
+                    && node.listAlivePeers().size() == 3;
+        });
+    }
+
+    @Test
+    void shouldNotKeepTheBuffersOfSentEntries() {
+        assertThat(ByteBufferCollector.allocateByRecyclers().recycle()).isFalse();
     }
 
     @Test
