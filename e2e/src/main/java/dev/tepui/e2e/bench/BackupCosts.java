@@ -57,10 +57,7 @@ final class BackupCosts {
         double writing = time(pool, data, "BatchWriteItem", 0, () -> loading.fill(data, 0));
         SETTLED.await(pool);
         String[] arn = new String[1];
-        time(pool, data, "backup", writing, () -> {
-            arn[0] = begin(pool, data);
-            SingleRequest.awaitResponse(pool.address(), describe(arn[0]), BackupCosts::isAvailable, PATIENCE);
-        });
+        time(pool, data, "backup", writing, () -> arn[0] = backUp(pool, data));
         time(pool, data, "restore", writing, () -> restore(pool, data, arn[0]));
         read(pool, data);
     }
@@ -84,6 +81,13 @@ final class BackupCosts {
         return seconds;
     }
 
+    /** Creates a backup, waits until it is available, and returns its ARN. */
+    static String backUp(Target pool, Dataset data) throws IOException {
+        String arn = begin(pool, data);
+        SingleRequest.awaitResponse(pool.address(), describe(arn), BackupCosts::isAvailable, PATIENCE);
+        return arn;
+    }
+
     private static String begin(Target pool, Dataset data) throws IOException {
         Workload create = Workload.forOperation(
                 "CreateBackup", n -> "{\"TableName\":\"" + data.table() + "\",\"BackupName\":\"measured\"}");
@@ -102,7 +106,8 @@ final class BackupCosts {
         return response.contains("\"AVAILABLE\"");
     }
 
-    private static void restore(Target pool, Dataset data, String arn) throws IOException {
+    /** Restores a backup into a new table, and waits until that has all items. */
+    static void restore(Target pool, Dataset data, String arn) throws IOException {
         Dataset restored = data.named("restored-" + data.items());
         Workload restore = Workload.forOperation(
                 "RestoreTableFromBackup",

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *   <li>{@code transactions} compares transactions with single writes;
  *   <li>{@code deliveries} compares writes with and without change consumers;
  *   <li>{@code sinks} measures the delivery latency and CPU cost of stream sinks;
+ *   <li>{@code isolation} measures how other tables and background work affect a small client;
  *   <li>{@code freshness} measures how soon reads reflect a write;
  *   <li>{@code backups} compares backups and restores with writes;
  *   <li>{@code bulk} compares bulk puts with BatchWriteItem;
@@ -66,6 +67,7 @@ public final class BenchmarkMain {
             case PEERS, VARIANTS -> new PeerComparison(targets, size).run();
             case DELIVERIES -> new WriteCosts(size).run(targets);
             case SINKS -> SinkCosts.run(targets, size);
+            case ISOLATION -> Isolation.run(targets, size);
             case ITEMS -> new TableSizeScaling(size).run(targets.tepui(1));
             case TRANSACTIONS -> new TransactionCosts(targets, size).run();
             case FRESHNESS -> new Freshness(size).run(targets.tepui(3));

@@ -82,6 +82,11 @@ final class LoadGenerator {
         return run(load, true, finished);
     }
 
+    /** Sends a paced load until {@code finished} holds, and then the requests that are already due. */
+    Result runUntil(Load load, BooleanSupplier finished) throws IOException {
+        return run(load, false, finished);
+    }
+
     private Result run(Load load, boolean failover, BooleanSupplier finished) throws IOException {
         try (Selector selector = Selector.open();
                 Run run = new Run(load, selector, failover)) {
@@ -198,7 +203,10 @@ final class LoadGenerator {
         private void receive() throws IOException {
             long now = System.nanoTime();
             if (!free.isEmpty() && hasMore(now)) {
-                if (selector.selectNow() == 0) {
+                long idleMillis = TimeUnit.NANOSECONDS.toMillis(due(now) - now) - 1;
+                if (idleMillis > 0) {
+                    selector.select(idleMillis);
+                } else if (selector.selectNow() == 0) {
                     LockSupport.parkNanos(Math.min(POLL_NANOS, due(now) - now));
                 }
             } else if (free.size() < all.size() && selector.select(LONGEST.toMillis()) == 0) {

@@ -4,13 +4,10 @@ import dev.tepui.e2e.kafka.KafkaBroker;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.ProcessUsage;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 
@@ -23,20 +20,10 @@ final class SinkCosts {
     private static final double WRITES_PER_SECOND = 1_000;
     private static final int P99_TARGET_MILLIS = 100;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final String TOPIC = "changes";
-    private static final String SECRET = "runtime";
-    private static final String TOKEN = "b".repeat(32);
-
-    /**
-     * A table to measure.
-     *
-     * @param sink the sink's members in the admin API, without its name; null for no sink
-     */
-    private record Variant(String name, String table, String sink) {}
 
     /** The result for one variant. */
     private record Cost(
-            Variant variant, LoadGenerator.Result writes, Histogram delivery, Duration cpu, Duration broker) {
+            SinkTables.Sink variant, LoadGenerator.Result writes, Histogram delivery, Duration cpu, Duration broker) {
         double microsPerWrite(Duration time) {
             return time.toNanos() / 1e3 / writes.requests();
         }
@@ -68,28 +55,13 @@ final class SinkCosts {
         }
     }
 
-    /** The table without a sink is last: a JVM keeps getting faster, and that must not favour the sinks. */
     private String measure() throws IOException {
-        String kafka =
-                "\"kafka\":{\"bootstrapServers\":[\"" + broker.plaintextAddress() + "\"],\"topic\":\"" + TOPIC + "\"}";
-        List<Variant> variants = List.of(
-                new Variant("HTTP", "http", "\"url\":\"" + receivers.url() + "\""),
-                new Variant("function", "function", "\"function\":{},\"credentialsSecretName\":\"" + SECRET + "\""),
-                new Variant("Kafka", "kafka", kafka),
-                new Variant("none", "plain", null));
-        pool.setCredentials(Map.of(SECRET, Map.of("token", TOKEN)));
-        broker.createTopics(List.of(TOPIC), 3, Map.of());
-        variants.forEach(this::create);
-        receivers.startConsumer(broker, TOPIC);
-        for (int member = 0; member < pool.addresses().size(); member++) {
-            InetSocketAddress api = pool.lambdaAddress(member);
-            receivers.startFunction(api.getHostString() + ":" + api.getPort() + "/" + TOKEN);
-        }
-        for (Variant variant : variants) {
+        List<SinkTables.Sink> variants = SinkTables.create(pool, broker, receivers);
+        for (SinkTables.Sink variant : variants) {
             measure(variant, size.warmUp().atMost());
         }
         List<Cost> costs = new ArrayList<>();
-        for (Variant variant : variants) {
+        for (SinkTables.Sink variant : variants) {
             costs.add(measure(variant, size.measured()));
         }
         StringBuilder report = new StringBuilder("| sink | writes/s | write p99 ms | delivery p50 ms | delivery p99 ms"
@@ -99,32 +71,9 @@ final class SinkCosts {
         return report.toString();
     }
 
-    private void create(Variant variant) {
-        String path = "/v1/tables/" + variant.table();
-        String sinks = variant.sink() == null ? "" : "{\"name\":\"bench\"," + variant.sink() + "}";
-        HttpResponse<String> response = pool.admin(
-                0,
-                "PUT",
-                path,
-                "{\"resource\":\"" + variant.table() + "\",\"definition\":{\"TableName\":\"" + variant.table()
-                        + "\",\"AttributeDefinitions\":[{\"AttributeName\":\"pk\",\"AttributeType\":\"S\"}],"
-                        + "\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}],"
-                        + "\"BillingMode\":\"PAY_PER_REQUEST\"},\"streamSinks\":[" + sinks + "]}");
-        if (response.statusCode() / 100 != 2) {
-            throw new IllegalStateException("cannot create the table " + variant.table() + ": " + response.body());
-        }
-        for (int i = 0; i < pool.addresses().size(); i++) {
-            int member = i;
-            await("the table " + variant.table() + " and its sink are active", () -> {
-                String state = pool.admin(member, "GET", path, "").body();
-                return state.contains("\"ACTIVE\"") && !state.contains("\"STARTING\"") && !state.contains("CREATING");
-            });
-        }
-    }
-
-    private Cost measure(Variant variant, Duration duration) throws IOException {
+    private Cost measure(SinkTables.Sink variant, Duration duration) throws IOException {
         LoadGenerator generator = new LoadGenerator(pool::addresses, change(variant), nextWrite);
-        if (variant.sink() != null) {
+        if (variant.settings() != null) {
             generator.onSuccess(latencies::recordAcknowledgement);
         }
         Duration cpuBefore = cpu();
@@ -152,18 +101,14 @@ final class SinkCosts {
         pool.processes().getFirst().awaitUntil(what, checked, PATIENCE);
     }
 
-    private Workload change(Variant variant) {
-        Dataset data = Dataset.customers(size.items().getFirst());
+    private Workload change(SinkTables.Sink variant) {
         return Workload.forOperation(
-                Workload.PUT,
-                n -> "{\"TableName\":\"" + variant.table() + "\",\"Item\":{" + data.keyOfRequest(n)
-                        + ",\"last\":{\"S\":\"" + DeliveryLatencies.MARKER + n + "\"},\"payload\":{\"S\":\""
-                        + data.payload() + "\"}}}");
+                Workload.PUT, variant.change(Dataset.customers(size.items().getFirst())));
     }
 
     private static String line(Cost cost, Cost plain) {
         double cpu = cost.microsPerWrite(cost.cpu());
-        boolean hasSink = cost.variant().sink() != null;
+        boolean hasSink = cost.variant().settings() != null;
         List<String> cells = List.of(
                 cost.variant().name(),
                 format("%,.0f", cost.writes().perSecond()),

@@ -34,6 +34,8 @@ record Size(
         DELIVERIES,
         /** Writes with each kind of stream sink against writes without. */
         SINKS,
+        /** A small client beside other tables' load and background work, against the client alone. */
+        ISOLATION,
         /** One target at increasing table sizes. */
         ITEMS,
         /** Transactions against single writes. */
@@ -132,6 +134,18 @@ record Size(
 
     /** Smoke test of {@link #SINKS}. */
     static final Size SINKS_SMOKE = new Size(Subject.SINKS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
+    /** A small client beside other work. The items are those of the tables of jobs, and of the large table. */
+    static final Size ISOLATION = new Size(
+            Subject.ISOLATION,
+            new WarmUp(Duration.ofSeconds(15), Duration.ofSeconds(60)),
+            Duration.ofSeconds(20),
+            Duration.ofSeconds(10),
+            List.of(2_100),
+            List.of(100_000L, 1_000_000L));
+
+    /** Smoke test of {@link #ISOLATION}. */
+    static final Size ISOLATION_SMOKE = new Size(Subject.ISOLATION, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
     /** One member at increasing table sizes. */
     static final Size FLAT =
@@ -247,6 +261,8 @@ record Size(
             case "deliveries-smoke" -> DELIVERIES_SMOKE;
             case "sinks" -> SINKS;
             case "sinks-smoke" -> SINKS_SMOKE;
+            case "isolation" -> ISOLATION;
+            case "isolation-smoke" -> ISOLATION_SMOKE;
             case "flat" -> FLAT;
             case "flat-smoke" -> FLAT_SMOKE;
             case "transactions" -> TRANSACTIONS;
@@ -272,7 +288,8 @@ record Size(
                 throw new IllegalArgumentException(
                         "unknown SIZE " + name + "; use full, smoke, vectors-fewer, peers-long, variants, or one of"
                                 + " peers, targets, flat, transactions, deliveries, sinks, freshness, backups, bulk,"
-                                + " security, global, dax, vectors and graph, optionally with the suffix -smoke");
+                                + " security, global, dax, isolation, vectors and graph, optionally with the suffix"
+                                + " -smoke");
         };
     }
 }

@@ -168,6 +168,15 @@ final class Targets implements AutoCloseable {
         return StandalonePool.start(project, work.resolve("sinks"), 3, memberOptions());
     }
 
+    /** Like {@link #sinkPool}, with one group, of the first of the {@link #variants} if there is one. */
+    IsolationPool isolationPool() {
+        Variant variant = variants().stream().findFirst().orElseGet(() -> variant(""));
+        List<String> options = memberOptions(variant.checkout());
+        StandalonePool pool = StandalonePool.start(
+                variant.checkout(), work.resolve("isolation"), 3, options, addresses -> variant.environment());
+        return new IsolationPool(pool, member -> pool.restart(member, variant.checkout(), options));
+    }
+
     /** A new Kafka broker. The caller closes it. */
     KafkaBroker kafka() {
         // The broker shares the CPUs with the members and runs only for minutes, so skip the optimizing compiler.

@@ -63,6 +63,11 @@ record Workload(
         return new Workload(name, operation, itemsRead, refusal, key, body);
     }
 
+    /** Returns this workload such that no error response fails the measurement. */
+    Workload countingErrors() {
+        return new Workload(name, operation, itemsRead, "__type", signer, body);
+    }
+
     @Override
     public boolean isExpectedError(String response) {
         return refusal != null && response.contains(refusal);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tepui.e2e.kube.network.Subnet;
 import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -153,6 +154,17 @@ public final class StandalonePool implements AutoCloseable {
     public void kill(int index) {
         processes.get(index).kill();
         processes.get(index).onExit().join();
+    }
+
+    /** Kills a member and deletes its data, as the loss of its volume would. */
+    public void loseVolume(int index) throws IOException {
+        kill(index);
+        DirectoryTree.delete(directory.resolve(members.get(index).name()));
+    }
+
+    /** Whether a member responds to a GET of its admin API with status 200. */
+    public boolean responds(int index, String path) {
+        return isOk("GET", admin(index, path), "");
     }
 
     /** Waits until a restarted member is ready. */

@@ -109,6 +109,13 @@ class BenchmarkSmokeTest {
 
     @Slow
     @Test
+    void shouldMeasureIsolation() throws IOException {
+        assertThat(report(Size.ISOLATION_SMOKE))
+                .contains("| Eight scans of another table |", "sink: Kafka |", "| A member is rebuilt |");
+    }
+
+    @Slow
+    @Test
     void shouldMeasureHowSoonReadsShowAWrite() throws IOException {
         assertThat(report(Size.FRESHNESS_SMOKE)).contains("| Query of a global index | another member |");
     }

@@ -1,0 +1,289 @@
+package dev.tepui.e2e.bench;
+
+import static dev.tepui.e2e.bench.IsolationReport.format;
+
+import dev.tepui.e2e.kafka.KafkaBroker;
+import dev.tepui.e2e.pool.StandalonePool;
+import dev.tepui.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/**
+ * Benchmarks how much other tables and background work delay a {@link SmallClient}. The client also runs alone between
+ * the scenarios, so that a change in the machine's speed affects both sides of a ratio. The environment variable
+ * {@code SCENARIOS} selects some of them, separated by spaces.
+ */
+final class Isolation {
+    private static final int LOAD_TARGET = 3;
+    private static final int BACKGROUND_TARGET = 2;
+    private static final int BATCH_CONNECTIONS = 16;
+    private static final int SCANS = 8;
+    private static final double SINK_WRITES_PER_SECOND = 500;
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final IdleThreshold SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), Duration.ofMinutes(5));
+    private static final Dataset OTHER = Dataset.customers(10_000).named("other");
+
+    private interface Scenario {
+        void run() throws IOException;
+    }
+
+    private final Targets targets;
+    private final Size size;
+    private final IsolationPool pool;
+    private final SmallClient client;
+    private final IsolationReport report = new IsolationReport();
+    private final RandomItems large;
+    private final Set<RandomItems> loaded = new HashSet<>();
+
+    /** A load runs for this long before the client starts, and the pool has this long to recover from it. */
+    private final Duration lead;
+
+    private Isolation(Targets targets, Size size, IsolationPool pool) {
+        this.targets = targets;
+        this.size = size;
+        this.pool = pool;
+        this.client = new SmallClient(pool);
+        this.large = new RandomItems("large", size.items().getLast());
+        this.lead = size.measured().dividedBy(10);
+    }
+
+    /** Returns the results as Markdown. */
+    static String run(Targets targets, Size size) throws IOException {
+        try (IsolationPool pool = targets.isolationPool()) {
+            return new Isolation(targets, size, pool).run();
+        }
+    }
+
+    private String run() throws IOException {
+        SequencedMap<String, Scenario> scenarios = new LinkedHashMap<>();
+        scenarios.put("overload", this::overload);
+        scenarios.put("hot-key", this::hotKey);
+        scenarios.put("scans", this::scans);
+        scenarios.put("backfill", this::backfill);
+        scenarios.put("restore", this::restore);
+        scenarios.put("batches", this::batches);
+        scenarios.put("expiry", this::expiry);
+        scenarios.put("sinks", this::sinks);
+        // Last, because the new process is cold.
+        scenarios.put("rebuild", this::rebuild);
+        List<String> selected = List.of(System.getenv()
+                .getOrDefault("SCENARIOS", String.join(" ", scenarios.keySet()))
+                .split(" +"));
+        if (!scenarios.keySet().containsAll(selected)) {
+            throw new IllegalArgumentException("SCENARIOS may list only " + scenarios.keySet());
+        }
+        scenarios.keySet().retainAll(selected);
+        warmUp();
+        for (Scenario scenario : scenarios.values()) {
+            SETTLED.await(pool.target());
+            report.addAlone(client.measure(size.steady()));
+            scenario.run();
+        }
+        return report.markdown();
+    }
+
+    private void warmUp() throws IOException {
+        DatasetLoader loader = new DatasetLoader(pool.target());
+        loader.create(OTHER);
+        loader.create(SmallClient.DATA);
+        loader.fill(SmallClient.DATA, 0);
+        send(Workload.getEventual(SmallClient.DATA), Load.closed(Comparison.MOST_CONNECTIONS, size.steady()));
+        size.warmUp().warm(pool.target(), members(), Workload.put(OTHER), Comparison.MOST_CONNECTIONS);
+        client.measure(size.steady());
+    }
+
+    private void overload() throws IOException {
+        Workload put = Workload.put(OTHER);
+        int connections = size.connections().getFirst();
+        long leaderChanges = pool.leaderChanges();
+        Load usual = Load.closed(Comparison.MOST_CONNECTIONS, size.steady().dividedBy(2));
+        double before = send(put, usual).perSecond();
+        double overloaded = send(put, Load.closed(connections, size.steady())).perSecond();
+        double peak = (before + send(put, usual).perSecond()) / 2;
+        report.addFigure("Writes/s on 64 connections", format("%,.0f", peak), "");
+        report.addFigure("Successful writes in overload ÷ that", format("%.2f", overloaded / peak), "≥ 0.8");
+        beside("Writes to another table, " + connections + " connections", put, closed(connections));
+        LockSupport.parkNanos(lead.toNanos());
+        report.add("Two seconds after that", BACKGROUND_TARGET, client.measure(size.steady()), "");
+        beside(
+                "Reads of another table, " + connections + " connections",
+                Workload.getEventual(OTHER),
+                closed(connections));
+        report.addFigure("Leader changes in overload", format("%d", pool.leaderChanges() - leaderChanges), "0");
+    }
+
+    private void hotKey() throws IOException {
+        Dataset own = SmallClient.DATA;
+        Workload hot = Workload.forOperation(
+                Workload.PUT,
+                n -> "{\"TableName\":\"" + own.table() + "\",\"Item\":" + own.item(own.key(own.items())) + "}");
+        beside(
+                "A hot key in the client's own table",
+                hot,
+                closed(size.connections().getFirst()));
+    }
+
+    private void scans() throws IOException {
+        Workload scan = jobTable("jobs").scan();
+        send(scan, Load.closed(SCANS, size.steady()));
+        SETTLED.await(pool.target());
+        beside("Eight scans of another table", scan, closed(SCANS));
+    }
+
+    private void backfill() throws IOException {
+        RandomItems table = jobTable("jobs");
+        long startNanos = System.nanoTime();
+        createIndex(table, "idle").join();
+        double perSecond = table.keys().items() / ((System.nanoTime() - startNanos) / 1e9);
+        report.addFigure("Index entries/s of a backfill on an idle pool", format("%,.0f", perSecond), "≥ 10,000");
+        SETTLED.await(pool.target());
+        during("An index of another table is backfilled", createIndex(table, "busy"), members(), size.measured());
+    }
+
+    private CompletableFuture<?> createIndex(RandomItems table, String name) throws IOException {
+        SingleRequest.send(members().getFirst(), table.createIndex(name).request(0));
+        return until(table.keys(), state -> state.contains(name) && !state.contains("ING\""));
+    }
+
+    private void restore() throws IOException {
+        Dataset table = jobTable("restore-source").keys();
+        String backup = BackupCosts.backUp(pool.target(), table);
+        SETTLED.await(pool.target());
+        CompletableFuture<?> restored = Concurrently.start(() -> {
+            BackupCosts.restore(pool.target(), table, backup);
+            return null;
+        });
+        during("Another table is restored", restored, members(), size.measured());
+    }
+
+    private void batches() throws IOException {
+        new DatasetLoader(pool.target()).create(large.keys());
+        send(large.load(), Load.closed(BATCH_CONNECTIONS, size.steady()));
+        beside("BatchWriteItem to another table, 16 connections", large.load(), closed(BATCH_CONNECTIONS));
+        fill(large);
+        report.add("Compaction after that load", BACKGROUND_TARGET, client.measure(size.measured()), "");
+    }
+
+    private void expiry() throws IOException {
+        RandomItems table = new RandomItems(
+                Dataset.customers(size.items().getFirst()).named("expiring"),
+                Instant.now().plus(size.steady().multipliedBy(3)));
+        new DatasetLoader(pool.target()).create(table.keys());
+        SingleRequest.send(members().getFirst(), table.enableTimeToLive().request(0));
+        fill(table);
+        LockSupport.parkNanos(Duration.between(Instant.now(), table.expires()).toNanos());
+        during(
+                "All items of another table expire",
+                until(table.keys(), state -> state.contains("\"ItemCount\":0")),
+                members(),
+                size.measured());
+    }
+
+    private void sinks() throws IOException {
+        try (KafkaBroker broker = targets.kafka();
+                SinkReceivers receivers = new SinkReceivers(json -> {})) {
+            for (SinkTables.Sink sink : SinkTables.create(pool.members(), broker, receivers)) {
+                Workload put = Workload.forOperation(Workload.PUT, sink.change(OTHER));
+                Load load = Load.paced(
+                        Comparison.MOST_CONNECTIONS, size.measured().plus(lead).plus(lead), SINK_WRITES_PER_SECOND);
+                send(put, load);
+                beside("500 writes/s to another table, sink: " + sink.name(), put, load);
+                receivers.check();
+            }
+        }
+    }
+
+    private void rebuild() throws IOException {
+        if (!loaded.contains(large)) {
+            new DatasetLoader(pool.target()).create(large.keys());
+            fill(large);
+            SETTLED.await(pool.target());
+        }
+        StandalonePool members = pool.members();
+        int lost = 2;
+        members.processes().get(lost).stop(PATIENCE);
+        members.loseVolume(lost);
+        pool.start().accept(lost);
+        ChildProcess process = members.processes().get(lost);
+        process.awaitUntil("the member has started", () -> members.responds(lost, "/live"), PATIENCE);
+        CompletableFuture<?> rebuilt = Concurrently.start(() -> {
+            process.awaitUntil("the member is rebuilt", () -> members.responds(lost, "/ready"), PATIENCE);
+            return null;
+        });
+        during(
+                "A member is rebuilt",
+                rebuilt,
+                members().subList(0, lost),
+                size.measured().multipliedBy(6));
+    }
+
+    /** Measures the client beside a load. */
+    private void beside(String scenario, Workload workload, Load load) throws IOException {
+        CompletableFuture<LoadGenerator.Result> loading = Concurrently.start(() -> send(workload, load));
+        LockSupport.parkNanos(lead.toNanos());
+        SmallClient.Result measured = client.measure(size.measured());
+        LoadGenerator.Result other = loading.join();
+        String work = format(
+                "%,.0f/s, p99 %,.0f ms, %,d throttled",
+                other.perSecond(), IsolationReport.p99(other.latencies()), other.refused());
+        report.add(scenario, LOAD_TARGET, measured, work);
+    }
+
+    /** Measures the client while a job runs, and then waits for the job. */
+    private void during(String scenario, CompletableFuture<?> job, List<InetSocketAddress> members, Duration atMost)
+            throws IOException {
+        long startNanos = System.nanoTime();
+        SmallClient.Result measured = client.measure(members, atMost, job::isDone);
+        job.join();
+        report.add(
+                scenario,
+                BACKGROUND_TARGET,
+                measured,
+                format("done after %.0f s", (System.nanoTime() - startNanos) / 1e9));
+    }
+
+    private CompletableFuture<?> until(Dataset table, Predicate<String> description) {
+        return Concurrently.start(() -> {
+            SingleRequest.awaitResponse(members().getFirst(), table.describeTable(), description, PATIENCE);
+            return null;
+        });
+    }
+
+    private RandomItems jobTable(String name) throws IOException {
+        RandomItems table = new RandomItems(name, size.items().getFirst());
+        if (!loaded.contains(table)) {
+            new DatasetLoader(pool.target()).create(table.keys());
+            fill(table);
+            SETTLED.await(pool.target());
+        }
+        return table;
+    }
+
+    private void fill(RandomItems table) throws IOException {
+        new LoadGenerator(this::members, table.load(), 0).run(Load.of(table.batches(), BATCH_CONNECTIONS, PATIENCE));
+        loaded.add(table);
+    }
+
+    private Load closed(int connections) {
+        return Load.closed(connections, size.measured().plus(lead).plus(lead));
+    }
+
+    private LoadGenerator.Result send(Workload workload, Load load) throws IOException {
+        return new LoadGenerator(this::members, workload.countingErrors(), System.nanoTime() / 1_000 % 1_000_000_000)
+                .run(load);
+    }
+
+    private List<InetSocketAddress> members() {
+        return pool.members().addresses();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.tepui.e2e.bench;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.HdrHistogram.Histogram;
+
+/** Compares each scenario of the {@link Isolation} benchmark with all slices in which the client ran alone. */
+final class IsolationReport {
+    /** For a scenario that has no target. */
+    static final int NO_TARGET = 0;
+
+    private record Row(String scenario, int target, SmallClient.Result client, String work) {}
+
+    private final Histogram readsAlone = new Histogram(3);
+    private final Histogram writesAlone = new Histogram(3);
+    private final List<Row> rows = new ArrayList<>();
+    private final List<String> figures = new ArrayList<>();
+
+    void addAlone(SmallClient.Result client) {
+        readsAlone.add(client.reads());
+        writesAlone.add(client.writes());
+        System.err.println(line(new Row("Nothing", NO_TARGET, client, "")));
+    }
+
+    /**
+     * Adds a scenario.
+     *
+     * @param target the highest acceptable ratio
+     * @param work what the other load or job achieved meanwhile
+     */
+    void add(String scenario, int target, SmallClient.Result client, String work) {
+        rows.add(new Row(scenario, target, client, work));
+        System.err.println(line(rows.getLast()));
+    }
+
+    /** Adds a measurement that is not the client's latency. */
+    void addFigure(String name, String measured, String target) {
+        figures.add("| " + name + " | " + measured + " | " + target + " |");
+        System.err.println(figures.getLast());
+    }
+
+    String markdown() {
+        return format(
+                        "Alone, the client's p99 is %.1f ms for reads and %.1f ms for writes.%n%n",
+                        p99(readsAlone), p99(writesAlone))
+                + "| Meanwhile | Read p99 ms | Ratio | Write p50 ms | Write p99 ms | Ratio | Target | Errors |"
+                + " Members' CPU | Other work |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---|\n"
+                + rows.stream().map(row -> line(row) + "\n").collect(Collectors.joining())
+                + "\n| Measurement | Result | Target |\n|---|---:|---:|\n" + String.join("\n", figures) + "\n";
+    }
+
+    private String line(Row row) {
+        SmallClient.Result client = row.client();
+        return format(
+                "| %s | %.1f | %s | %.1f | %.1f | %s | %s | %d | %.0f %% | %s |",
+                row.scenario(),
+                p99(client.reads()),
+                ratio(client.reads(), readsAlone, row.target()),
+                client.writes().getValueAtPercentile(50) / 1e3,
+                p99(client.writes()),
+                ratio(client.writes(), writesAlone, row.target()),
+                row.target() == NO_TARGET ? "" : "≤ " + row.target(),
+                client.errors(),
+                100 * client.cpuShare(),
+                row.work());
+    }
+
+    private static String ratio(Histogram measured, Histogram alone, int target) {
+        double ratio = p99(measured) / p99(alone);
+        return format(target != NO_TARGET && ratio > target ? "**%.1f**" : "%.1f", ratio);
+    }
+
+    static double p99(Histogram micros) {
+        return micros.getValueAtPercentile(99) / 1e3;
+    }
+
+    static String format(String pattern, Object... values) {
+        return String.format(Locale.ROOT, pattern, values);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.tepui.e2e.bench;
+
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Random;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * A table with items of 1 KiB that do not compress, so that flushes, compactions and snapshots have their full size.
+ * Each item has an index key, {@code owner}, and the same expiry time, {@code expires}.
+ */
+record RandomItems(Dataset keys, Instant expires) {
+    private static final int PAYLOAD_CHARACTERS = 950;
+    private static final int SCAN_SEGMENTS = 100;
+    private static final String TEXT = randomText();
+
+    RandomItems(String table, long items) {
+        this(Dataset.customers(items).named(table), Instant.EPOCH);
+    }
+
+    private static String randomText() {
+        byte[] bytes = new byte[3 << 20];
+        new Random(1).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    /** The number of requests of {@link #load} that write every item. */
+    long batches() {
+        return keys.items() / Dataset.BATCH;
+    }
+
+    /** The n-th request writes the n-th batch of items, and starts again after the last. */
+    Workload load() {
+        return Workload.forOperation(
+                "BatchWriteItem",
+                n -> "{\"RequestItems\":{\"" + keys.table() + "\":["
+                        + LongStream.range(n * Dataset.BATCH, (n + 1) * Dataset.BATCH)
+                                .mapToObj(i -> "{\"PutRequest\":{\"Item\":" + item(i % keys.items()) + "}}")
+                                .collect(Collectors.joining(","))
+                        + "]}}");
+    }
+
+    /** Reads full pages of 1 MB. */
+    Workload scan() {
+        return request("Scan", n -> ",\"Segment\":" + n % SCAN_SEGMENTS + ",\"TotalSegments\":" + SCAN_SEGMENTS);
+    }
+
+    /** Adds an index of whole items. */
+    Workload createIndex(String name) {
+        return request(
+                "UpdateTable",
+                n -> ",\"AttributeDefinitions\":[{\"AttributeName\":\"owner\",\"AttributeType\":\"S\"}],"
+                        + "\"GlobalSecondaryIndexUpdates\":[{\"Create\":{\"IndexName\":\"" + name
+                        + "\",\"KeySchema\":[{\"AttributeName\":\"owner\",\"KeyType\":\"HASH\"}],"
+                        + "\"Projection\":{\"ProjectionType\":\"ALL\"}}}]");
+    }
+
+    /** Enables the time to live. */
+    Workload enableTimeToLive() {
+        return request(
+                "UpdateTimeToLive",
+                n -> ",\"TimeToLiveSpecification\":{\"AttributeName\":\"expires\",\"Enabled\":true}");
+    }
+
+    private Workload request(String operation, LongFunction<String> members) {
+        return Workload.forOperation(
+                operation, n -> "{\"TableName\":\"" + keys.table() + "\"" + members.apply(n) + "}");
+    }
+
+    private String item(long number) {
+        int offset = Math.floorMod(number * 1_000_003, TEXT.length() - PAYLOAD_CHARACTERS);
+        return "{" + keys.key(number) + ",\"owner\":{\"S\":\"owner-" + number % 1_000 + "\"},\"expires\":{\"N\":\""
+                + expires.getEpochSecond() + "\"},\"payload\":{\"S\":\""
+                + TEXT.substring(offset, offset + PAYLOAD_CHARACTERS)
+                + "\"}}";
+    }
+}
