@@ -465,7 +465,9 @@ groups:
           runbook_url: "docs/monitoring.md#tepuirequestsfail"
       - alert: TepuiTableThrottled
         expr: |
-          sum by (namespace, tepui_dev_pool, table, index, reason) (rate(tepui_throttle_events_total[5m])) > 0
+          sum by (namespace, tepui_dev_pool, table, index, reason) (
+            rate(tepui_throttle_events_total{reason!~".*KeyRangeThroughputExceeded"}[5m])
+          ) > 0
         for: 15m
         labels:
           severity: warning
@@ -477,6 +479,20 @@ groups:
             Reads or writes are throttled at a rate of {{ $value | humanize }} per second, with the reason
             {{ $labels.reason }}. Raise the capacity, or enable autoscaling.
           runbook_url: "docs/monitoring.md#tepuitablethrottled"
+      - alert: TepuiPoolOverloaded
+        expr: |
+          sum by (namespace, tepui_dev_pool, table, cause) (rate(tepui_admission_rejections_total[5m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} cannot serve all requests for table
+            {{ $labels.table }}
+          description: >-
+            Overloaded members reject {{ $value | humanize }} requests per second, with the cause {{ $labels.cause }}.
+            Add cells, or spread the load if the cause is a hot key.
+          runbook_url: "docs/monitoring.md#tepuipooloverloaded"
       - alert: TepuiTableAtMaximum
         # Excludes "*", which aggregates the tables without their own series, because some of them may have no maximum.
         expr: table:tepui_consumed_units:rate5m{table!="*"} > 0.9 * table:tepui_max_units:max

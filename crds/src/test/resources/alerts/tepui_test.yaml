@@ -869,6 +869,31 @@ tests:
               description: It consumes 95 units per second, and is throttled if the load exceeds the maximum. Raise the maximum, or reduce the load.
               runbook_url: docs/monitoring.md#tepuitableatmaximum
 
+  - name: an overloaded pool is not reported as a table without capacity
+    interval: 1m
+    input_series:
+      - series: tepui_admission_rejections_total{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders", cause="hot_key"}
+        values: 0x10 0+60x30
+      - series: tepui_admission_rejections_total{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="stock", cause="timeout"}
+        values: 0x10 0+60x5 300x25
+      - series: tepui_throttle_events_total{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders", index="", reason="TableWriteKeyRangeThroughputExceeded"}
+        values: 0x10 0+60x30
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: TepuiPoolOverloaded
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: TepuiPoolOverloaded
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, table: orders, cause: hot_key}
+            exp_annotations:
+              summary: Pool shop/default cannot serve all requests for table orders
+              description: Overloaded members reject 1 requests per second, with the cause hot_key. Add cells, or spread the load if the cause is a hot key.
+              runbook_url: docs/monitoring.md#tepuipooloverloaded
+      - eval_time: 35m
+        alertname: TepuiTableThrottled
+        exp_alerts: []
+
   - name: capacity per table and namespace, across two members and two pools
     interval: 1m
     input_series:

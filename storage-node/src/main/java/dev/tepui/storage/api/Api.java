@@ -133,7 +133,9 @@ public final class Api {
     /** Creates the servers. They listen only once they are started. */
     public static Servers servers(Vertx vertx, ApiModel model, Parts parts, Settings settings) {
         Dispatcher dispatcher = new Dispatcher(
-                operations(model, parts, settings), parts.observer().usage());
+                operations(model, parts, settings),
+                parts.observer().usage(),
+                parts.pool().router().admission());
         RequestBudget budget = new RequestBudget(settings.server().largeRequestsMaxBytes());
         ApiServer.Parts shared = new ApiServer.Parts(
                 settings.server(),

@@ -17,10 +17,11 @@ import dev.tepui.storage.background.delivery.RaftLeadership;
 import dev.tepui.storage.background.importexport.ImportExportContext;
 import dev.tepui.storage.background.job.AttemptJournal;
 import dev.tepui.storage.background.job.CrashGuard;
-import dev.tepui.storage.background.job.JobRunner;
+import dev.tepui.storage.background.job.JobScheduler;
 import dev.tepui.storage.background.job.JobWork;
 import dev.tepui.storage.background.job.RestoreJob;
 import dev.tepui.storage.background.maintenance.ChangeLogTrimmer;
+import dev.tepui.storage.background.maintenance.CompactionPacer;
 import dev.tepui.storage.background.maintenance.ExpiryIndexer;
 import dev.tepui.storage.background.maintenance.ExpirySweeper;
 import dev.tepui.storage.background.maintenance.GroupMover;
@@ -36,8 +37,10 @@ import dev.tepui.storage.background.maintenance.TransactionRecovery;
 import dev.tepui.storage.background.maintenance.VectorLoader;
 import dev.tepui.storage.background.migration.MigrationWork;
 import dev.tepui.storage.background.region.RegionWork;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -62,14 +65,11 @@ import dev.tepui.storage.pool.catalogue.TimeToLivePropagationStep;
 import dev.tepui.storage.pool.catalogue.VersionCleanupStep;
 import dev.tepui.storage.pool.migration.MigrationStep;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -80,8 +80,7 @@ import java.util.stream.Stream;
  */
 public final class BackgroundWork implements AutoCloseable {
     private static final long TRIMMING_MAX_MILLIS = 60_000;
-    private static final int THREADS = 2;
-    private static final int WAITING_MAX = 100_000;
+    private static final int DELIVERY_THREADS = 2;
 
     /** By default, the archive backlog may use a tenth of the data volume. */
     private static final int BACKLOG_SHARE = 10;
@@ -95,24 +94,27 @@ public final class BackgroundWork implements AutoCloseable {
      * @param objectStores the object stores for backups
      * @param scratch temporary space for sorting data read from them
      * @param attempts records the parts of jobs that this process runs
-     * @param store this node's local store
+     * @param storage this node's local store
      * @param archived is notified of archiving events
      * @param exchange the dependencies of imports and exports
      * @param regions the connection to other regions
      */
     public record Parts(
             PoolMember pool,
-            Scheduler scheduler,
+            BackgroundRunner runner,
             SinkConsumers sinks,
             DeliveryObserver observer,
             ObjIntConsumer<String> expired,
             ObjectStores objectStores,
             ScratchSpace.Factory scratch,
             AttemptJournal attempts,
-            Store store,
+            Storage storage,
             ArchiveObserver archived,
             ImportExportContext exchange,
             RegionWork.Dependencies regions) {}
+
+    /** A store and the control of its compactions. */
+    public record Storage(Store store, Compactions compactions) {}
 
     /**
      * The configured limits.
@@ -148,10 +150,11 @@ public final class BackgroundWork implements AutoCloseable {
     private final VectorLoader vectorLoading;
     private final SpaceReclamation spaceReclamation;
     private final CrashGuard crashGuard;
-    private final JobRunner jobs;
+    private final JobScheduler jobs;
     private final ArchiveWork archiveWork;
     private final ShutdownArchiver finalArchiving;
-    private final ThreadPoolExecutor executor = executor();
+    private final CompactionPacer compactionPacing;
+    private final BackgroundRunner runner;
 
     /** Creates the workers; {@link #start} starts them. */
     public BackgroundWork(Parts parts, Limits limits, ExternalCredentials credentials) {
@@ -159,37 +162,35 @@ public final class BackgroundWork implements AutoCloseable {
         long streamRetentionMillis = limits.streamRetentionMillis();
         Groups groups = pool.groups();
         Tables tables = pool.tables();
-        Scheduler scheduler = parts.scheduler();
+        runner = parts.runner();
+        Executor executor = runner.lane("delivery", DELIVERY_THREADS);
         tableWork = new TableStepRunner(
-                tableSteps(parts, streamRetentionMillis),
-                tables::current,
-                () -> pool.leads(Replica.CATALOGUE),
-                scheduler);
-        trimming = trimming(pool, scheduler, streamRetentionMillis);
-        regions = new RegionWork(pool, scheduler, executor, parts.regions());
-        migrations = new MigrationWork(pool, scheduler, migrationParts(parts, credentials, limits));
+                tableSteps(parts, streamRetentionMillis), tables::current, () -> pool.leads(Replica.CATALOGUE), runner);
+        trimming = trimming(pool, runner, streamRetentionMillis);
+        regions = new RegionWork(pool, runner, executor, parts.regions());
+        migrations = new MigrationWork(pool, runner, migrationParts(parts, credentials, limits));
         deliveries = new DeliveryScheduler(
-                new DeliveryScheduler.Parts(groups, scheduler, executor, parts.observer()),
+                new DeliveryScheduler.Parts(groups, runner, executor, parts.observer()),
                 new DeliveryScheduler.Scope(
                         tables::current,
                         table -> consumers(parts, table),
                         pool::leads,
                         group -> RaftLeadership.of(pool.consensus(), group)));
-        expiryIndexing = new ExpiryIndexer(groups, tables::current, pool::leads, scheduler);
+        expiryIndexing = new ExpiryIndexer(groups, tables::current, pool::leads, runner);
         timeMarking = new TimeMarker(new TimeMarker.Parts(
-                groups, tables::current, pool::leads, pool.clock()::millis, pool.placements()::poolVersion, scheduler));
-        transactionRecovery = new TransactionRecovery(groups, pool::leads, scheduler);
+                groups, tables::current, pool::leads, pool.clock()::millis, pool.placements()::poolVersion, runner));
+        transactionRecovery = new TransactionRecovery(groups, pool::leads, runner);
         balancing = new GroupRebalancer(
-                new GroupRebalancer.Parts(groups, pool.placements(), pool.loads()::loads, pool::leads, scheduler));
+                new GroupRebalancer.Parts(groups, pool.placements(), pool.loads()::loads, pool::leads, runner));
         groupMoves = new GroupMover(new GroupMover.Parts(
                 groups,
                 pool.placements(),
                 pool.consensus()::replicas,
                 pool.self().address(),
-                scheduler));
+                runner));
         splitting = new SplitCoordinator(
-                new SplitCoordinator.Parts(groups, pool.placements(), pool.consensus()::replica, scheduler));
-        recoveryRepair = new RecoveryRepair(pool, scheduler);
+                new SplitCoordinator.Parts(groups, pool.placements(), pool.consensus()::replica, runner));
+        recoveryRepair = new RecoveryRepair(pool, runner);
         hotGroupDetector = new HotGroupDetector(new HotGroupDetector.Parts(
                 groups,
                 pool.placements(),
@@ -197,28 +198,29 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.locals()::writtenHashes,
                 pool.locals()::itemBytes,
                 Runtime.getRuntime().availableProcessors(),
-                scheduler));
+                runner));
         versionUpgrader = new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(
                 groups,
                 pool.placements(),
                 pool::leads,
                 pool.self(),
                 pool.consensus().messenger(),
-                scheduler));
+                runner));
         expirySweeping = new ExpirySweeper(new ExpirySweeper.Parts(
                 groups,
                 tables::current,
                 pool::leads,
                 pool.clock()::millis,
-                scheduler,
+                runner,
                 limits.collectionMaxBytes(),
                 parts.expired()));
-        tableScaling = tableScaling(pool, scheduler);
-        vectorLoading = new VectorLoader(pool.vectors(), scheduler);
-        spaceReclamation = new SpaceReclamation(parts.store(), pool.resourcePressure()::disk, scheduler);
-        JobRunner.Parts jobParts = jobParts(parts);
+        tableScaling = tableScaling(pool, runner);
+        vectorLoading = new VectorLoader(pool.vectors(), runner);
+        spaceReclamation = new SpaceReclamation(parts.storage().store(), pool.resourcePressure()::disk, runner);
+        compactionPacing = new CompactionPacer(parts.storage().compactions(), pool.resourcePressure()::disk, runner);
+        JobScheduler.Parts jobParts = jobParts(parts);
         crashGuard = new CrashGuard(jobParts, parts.attempts());
-        jobs = new JobRunner(jobParts, works(parts, limits, crashGuard));
+        jobs = new JobScheduler(jobParts, works(parts, limits, crashGuard));
         archiveWork = archiveWork(parts, limits);
         finalArchiving = archiveWork.finalArchiving(peers(pool));
     }
@@ -229,7 +231,7 @@ public final class BackgroundWork implements AutoCloseable {
         Groups groups = pool.groups();
         Supplier<Catalogue> catalogue = pool.tables()::current;
         FinalBackupStep lastMoments = new FinalBackupStep(groups, pool::poolId, pool.clock()::estimateMillis);
-        GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock()::timestampMillis, parts.scheduler());
+        GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock()::timestampMillis, parts.runner());
         return List.of(
                 sealing,
                 new TableRemovalStep(groups, catalogue, lastMoments),
@@ -253,9 +255,9 @@ public final class BackgroundWork implements AutoCloseable {
                 credentials, parts.objectStores(), parts.exchange().model(), limits.migrationSources());
     }
 
-    private static ChangeLogTrimmer trimming(PoolMember pool, Scheduler scheduler, long retentionMillis) {
+    private static ChangeLogTrimmer trimming(PoolMember pool, BackgroundRunner runner, long retentionMillis) {
         return new ChangeLogTrimmer(
-                new ChangeLogTrimmer.Parts(pool.groups(), pool.tables()::current, pool::leads, scheduler),
+                new ChangeLogTrimmer.Parts(pool.groups(), pool.tables()::current, pool::leads, runner),
                 new ChangeLogTrimmer.Retention(
                         pool.clock()::millisOrZero,
                         retentionMillis,
@@ -263,14 +265,14 @@ public final class BackgroundWork implements AutoCloseable {
     }
 
     /** Job records are deleted by age, so jobs wait until the pool's time is known. */
-    private static JobRunner.Parts jobParts(Parts parts) {
+    private static JobScheduler.Parts jobParts(Parts parts) {
         PoolMember pool = parts.pool();
         IntPredicate leads = group -> pool.leads(group) && pool.clock().millis().isPresent();
-        return new JobRunner.Parts(
-                pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.scheduler());
+        return new JobScheduler.Parts(
+                pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.runner());
     }
 
-    private static TableAutoscaler tableScaling(PoolMember pool, Scheduler scheduler) {
+    private static TableAutoscaler tableScaling(PoolMember pool, BackgroundRunner runner) {
         return new TableAutoscaler(new TableAutoscaler.Parts(
                 pool.tables(),
                 new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion),
@@ -278,7 +280,7 @@ public final class BackgroundWork implements AutoCloseable {
                 () -> pool.leads(Replica.CATALOGUE),
                 pool.clock()::timestampMillis,
                 UUID::randomUUID,
-                scheduler));
+                runner));
     }
 
     private static ArchiveWork archiveWork(Parts parts, Limits limits) {
@@ -289,13 +291,13 @@ public final class BackgroundWork implements AutoCloseable {
                         new ArchiveContext.CatalogueAccess(
                                 pool.tables()::current, pool.tables()::latest, pool.clock()::millis),
                         pool::leads,
-                        parts.scheduler(),
-                        new PooledArchiveThreads(),
+                        parts.runner(),
+                        new PooledArchiveThreads(parts.runner()),
                         new ArchiveContext.Location(parts.objectStores().ofPool(), pool.membership()::poolId),
                         parts.archived(),
                         new ArchiveContext.Pace(limits.archiveMillis())),
                 new ArchiveMaintenance.Disk(
-                        parts.store(),
+                        parts.storage().store(),
                         () -> limits.archiveBacklogBytes() > 0
                                 ? limits.archiveBacklogBytes()
                                 : pool.resourcePressure().disk().totalBytes() / BACKLOG_SHARE,
@@ -312,12 +314,11 @@ public final class BackgroundWork implements AutoCloseable {
         PoolMember pool = parts.pool();
         ObjectStores stores = parts.objectStores();
         Map<Class<? extends Job.Work>, JobWork> works =
-                new HashMap<>(parts.exchange().works(pool, parts.scheduler(), stores, parts.scratch()));
+                new HashMap<>(parts.exchange().works(pool, parts.runner(), stores, parts.scratch()));
         works.put(
                 Job.Restore.class,
-                new RestoreJob(pool.groups(), parts.scheduler(), pool.tables()::current, stores, parts.scratch()));
-        works.put(
-                BulkPut.class, parts.exchange().bulkPuts(pool, parts.scheduler(), stores, limits.collectionMaxBytes()));
+                new RestoreJob(pool.groups(), parts.runner(), pool.tables()::current, stores, parts.scratch()));
+        works.put(BulkPut.class, parts.exchange().bulkPuts(pool, parts.runner(), stores, limits.collectionMaxBytes()));
         works.replaceAll((kind, work) -> guard.guard(work));
         return works;
     }
@@ -334,18 +335,6 @@ public final class BackgroundWork implements AutoCloseable {
                         migrations.consumers(table))
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    private static ThreadPoolExecutor executor() {
-        ThreadPoolExecutor executor = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                60,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WAITING_MAX),
-                Thread.ofPlatform().daemon().name("delivery-", 0).factory());
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
     }
 
     /** Starts all tasks. */
@@ -368,6 +357,7 @@ public final class BackgroundWork implements AutoCloseable {
         tableScaling.start();
         vectorLoading.start();
         spaceReclamation.start();
+        compactionPacing.start();
         crashGuard.start();
         jobs.start();
         archiveWork.start();
@@ -443,9 +433,10 @@ public final class BackgroundWork implements AutoCloseable {
         tableScaling.close();
         vectorLoading.close();
         spaceReclamation.close();
+        compactionPacing.close();
         jobs.close();
-        crashGuard.close();
         archiveWork.close();
-        executor.shutdownNow();
+        runner.close();
+        crashGuard.close();
     }
 }

@@ -10,6 +10,7 @@ import dev.tepui.storage.archive.objectstore.encrypted.MissingKeys;
 import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.background.importexport.ImportExportContext;
 import dev.tepui.storage.background.job.AttemptJournal;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.HttpPoster;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.Replica;
@@ -33,6 +34,8 @@ import dev.tepui.storage.node.mounted.CredentialsFile;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.load.LoadMeter;
@@ -169,18 +172,19 @@ public final class Node implements AutoCloseable {
             OperatorConnection operator = operator(token);
             Provisioning provisioning = provisioning(operator);
             access = accessControl(operator, directory);
+            BackgroundRunner runner = backgroundRunner();
             work = new BackgroundWork(
                     new BackgroundWork.Parts(
                             pool,
-                            scheduler,
-                            sinks(),
+                            runner,
+                            sinks(runner),
                             deliveryMetrics,
                             tableMetrics::expired,
                             objectStores,
                             new ScratchDirectory(
                                     directory.scratch(), configuration.diskReserveBytes(), encryption.isEnabled()),
                             new AttemptJournal(directory.attempts()),
-                            store,
+                            new BackgroundWork.Storage(store, store.compactions()),
                             archiveMetrics,
                             importExportContext(model, provisioning),
                             regions.outside(provisioning, model)),
@@ -241,8 +245,15 @@ public final class Node implements AutoCloseable {
         return new ObjectStoreProbe(objectStores.ofPool(), configuration.node(), keys::find);
     }
 
-    private SinkConsumers sinks() {
-        return new SinkWiring(closing.add(new HttpPoster(vertx)), lambda.destinations(), credentials)
+    private BackgroundRunner backgroundRunner() {
+        BackgroundBudget budget = pool.router().admission().budget();
+        store.paceExports(() -> budget.pacer(Work.SNAPSHOT));
+        consensus.paceSnapshots(() -> budget.pacer(Work.SNAPSHOT));
+        return new BackgroundRunner(scheduler, budget);
+    }
+
+    private SinkConsumers sinks(BackgroundRunner runner) {
+        return new SinkWiring(runner, closing.add(new HttpPoster(vertx)), lambda.destinations(), credentials)
                 .consumers(configuration.region(), pool.clock()::millisOrZero, deliveryMetrics);
     }
 

@@ -33,6 +33,11 @@ final class NodeScheduler implements Scheduler, AutoCloseable {
     }
 
     @Override
+    public long nowNanos() {
+        return System.nanoTime();
+    }
+
+    @Override
     public void schedule(Runnable task, long delayMillis) {
         try {
             timer.schedule(() -> runLogged(task), delayMillis, TimeUnit.MILLISECONDS);

@@ -4,6 +4,7 @@ import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
+import dev.tepui.storage.node.metrics.AdmissionMetrics;
 import dev.tepui.storage.node.metrics.HotKeyMetrics;
 import dev.tepui.storage.node.metrics.MigrationMetrics;
 import dev.tepui.storage.node.metrics.NodeMetrics;
@@ -46,6 +47,7 @@ record PoolCollectors(
                 Node.version())));
         metrics.register(new WritePathMetrics(new WritePathMetrics.Sources(
                 consensus.logSyncLatency(), consensus.commitLatency(), consensus::leaderChanges, store::writeStalls)));
+        metrics.register(new AdmissionMetrics(pool.router().admission()));
         metrics.register(new TableSizeMetrics(
                 new TableSizeMetrics.Sources(pool.locals()::catalogue, pool.router(), pool::leads, pool.locals())));
         metrics.register(new TableLimitMetrics(pool.locals()::catalogue));

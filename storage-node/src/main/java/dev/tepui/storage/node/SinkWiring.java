@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.Poster;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.background.sink.SinkObserver;
@@ -10,9 +11,10 @@ import java.security.SecureRandom;
 import java.util.function.LongSupplier;
 
 /** Connects stream sinks to their HTTP, function and Kafka destinations. */
-record SinkWiring(Poster poster, Destination.Factory functions, ExternalCredentials credentials) {
+record SinkWiring(
+        BackgroundRunner runner, Poster poster, Destination.Factory functions, ExternalCredentials credentials) {
     SinkConsumers consumers(String region, LongSupplier epochMillis, SinkObserver observer) {
-        Destination.Factory kafka = new KafkaDestinations(credentials, region, epochMillis);
+        Destination.Factory kafka = new KafkaDestinations(runner, credentials, region, epochMillis);
         return new SinkConsumers(new SinkConsumers.Parts(
                 poster, credentials, functions, kafka, region, epochMillis, new SecureRandom(), observer));
     }

@@ -58,6 +58,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     private final Map<Integer, PendingBootstrap> bootstraps = new ConcurrentSkipListMap<>();
 
     private CatchUpTracker catchUp;
+    private volatile ProvisionedTables provisioned = ProvisionedTables.of(NO_TABLES);
     private volatile ChangeListener changes = (group, table) -> {};
     private volatile Runnable split = () -> {};
 
@@ -303,6 +304,16 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     public Catalogue catalogue() {
         Local local = locals.get(Replica.CATALOGUE + 1);
         return local == null ? NO_TABLES : local.machine.catalogue();
+    }
+
+    @Override
+    public boolean isProvisioned(int table) {
+        ProvisionedTables known = provisioned;
+        if (known.catalogue() != catalogue()) {
+            known = ProvisionedTables.of(catalogue());
+            provisioned = known;
+        }
+        return known.numbers().contains(table);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.tepui.storage.group.vector.VectorMemory;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.task.Pacer;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
@@ -121,8 +122,10 @@ public final class LocalVectors {
     }
 
     /** Builds HNSW indexes where searches scan many vectors. Blocks for minutes. Call from one thread at a time. */
-    public void buildGraphs() {
-        groups.get().stream().filter(group -> !cache.isRestorePending(group)).forEach(GroupVectors::buildGraphs);
+    public void buildGraphs(Pacer pacer) {
+        groups.get().stream()
+                .filter(group -> !cache.isRestorePending(group))
+                .forEach(group -> group.buildGraphs(pacer));
     }
 
     /** Saves new HNSW indexes and deletes obsolete files. Blocks. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.task;
 
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
@@ -16,5 +17,10 @@ public final class Stages {
                     ? cause
                     : new IllegalStateException(failure.getCause());
         }
+    }
+
+    /** Returns the failure of a stage without the wrapper that a dependent stage adds. */
+    public static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

@@ -46,7 +46,7 @@ public record ApiServerConfig(
         long largeRequests =
                 Math.max(2L * REQUEST_MAX_BYTES, Runtime.getRuntime().maxMemory() / 8);
         return new ApiServerConfig(
-                host, port, eventLoops, 4096, Duration.ofSeconds(30), Duration.ofSeconds(75), largeRequests);
+                host, port, eventLoops, 8192, Duration.ofSeconds(30), Duration.ofSeconds(75), largeRequests);
     }
 
     /** A copy with another TLS port; null for none. */

@@ -6,6 +6,7 @@ import dev.tepui.storage.api.dax.DaxRequestDecoder.Message;
 import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.api.dax.cbor.CborReader;
 import dev.tepui.storage.api.dax.client.DaxAuthentication;
+import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * One DAX client connection. Requests are processed sequentially: nothing more is read until the previous response has
  * been written to the network. Not thread-safe.
  */
-final class DaxConnection {
+final class DaxConnection implements RequestOrigin {
     private static final Logger LOG = LoggerFactory.getLogger(DaxConnection.class);
 
     /** The first value of every handshake. */
@@ -98,6 +99,16 @@ final class DaxConnection {
                 processRequests();
             }
         });
+    }
+
+    @Override
+    public void resume(Runnable request) {
+        loop.thread().execute(request);
+    }
+
+    @Override
+    public boolean isDisconnected() {
+        return closing;
     }
 
     void close() {
@@ -194,7 +205,7 @@ final class DaxConnection {
         loop.requestBegins();
         state.operationBegins();
         new DaxExchange(parts, loop, authorisation, socket.localAddress(), message)
-                .respond(headerBytes())
+                .respond(this, headerBytes())
                 .whenComplete((response, fault) -> {
                     loop.requestEnds();
                     state.operationEnds(System.nanoTime());

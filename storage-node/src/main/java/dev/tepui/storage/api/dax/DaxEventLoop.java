@@ -3,7 +3,9 @@ package dev.tepui.storage.api.dax;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.ClientLoop;
 import dev.tepui.storage.api.connection.IdleConnectionReaper;
+import dev.tepui.storage.api.connection.TicketReleases;
 import dev.tepui.storage.api.connection.TlsPort;
+import io.vertx.core.Future;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.concurrent.Executor;
@@ -14,6 +16,7 @@ final class DaxEventLoop extends ClientLoop {
     private final NetServerOptions options;
     private final IdleConnectionReaper<DaxConnection> watch;
     private final Executor thread = executor();
+    private TicketReleases releases;
 
     /** Written only by the event loop. */
     private volatile int inFlight;
@@ -58,6 +61,16 @@ final class DaxEventLoop extends ClientLoop {
     @Override
     protected void sweep(long nowNanos) {
         watch.sweep(nowNanos);
+    }
+
+    @Override
+    public Future<?> start() {
+        releases = new TicketReleases(vertx);
+        return super.start();
+    }
+
+    TicketReleases releases() {
+        return releases;
     }
 
     /** Runs tasks on the event loop. */

@@ -21,6 +21,8 @@ import dev.tepui.storage.api.dax.value.UnknownListException;
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.api.operation.RequestAdmission;
+import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestIds;
@@ -102,6 +104,9 @@ final class DaxExchange {
     /** Null until the request is parsed, and for requests that are not operations. */
     private Call call;
 
+    private RequestOrigin origin;
+    private RequestAdmission admission;
+
     /** Whether items have been changed. A later failure must not suggest that the request had no effect. */
     private boolean changed;
 
@@ -167,7 +172,8 @@ final class DaxExchange {
     }
 
     /** Produces the response or the error response, preceded by {@code freeBytes} reserved bytes. Call once. */
-    CompletableFuture<byte[]> respond(int freeBytes) {
+    CompletableFuture<byte[]> respond(RequestOrigin connection, int freeBytes) {
+        origin = connection;
         free = freeBytes;
         CompletableFuture<byte[]> response;
         try {
@@ -215,6 +221,7 @@ final class DaxExchange {
         return translation.thenCompose(request -> {
             tables = request.result().tables();
             call = parts.dispatcher().read(caller, entry, request.json(), message.memory());
+            admission = parts.dispatcher().requireAdmission(call, origin);
             CompletionStage<Operation.ResponseBody> response = visit.permit(call, entry)
                     .thenCompose(permitted -> entry.operation().handle(call));
             return onEventLoop(response).thenCompose(done -> {
@@ -292,6 +299,9 @@ final class DaxExchange {
     }
 
     private CompletableFuture<byte[]> finish(byte[] response, Throwable failure) {
+        if (admission != null) {
+            admission.end(failure == null, loop.releases());
+        }
         ApiError error = failure == null ? null : toError(failure);
         // Clients request metadata and endpoints every few seconds, so only their denials are audited.
         if (method != null || error != null && error.type().isAccessError()) {

@@ -4,10 +4,13 @@ import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.CredentialEndpoint;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.IdleConnectionReaper;
+import dev.tepui.storage.api.connection.TicketReleases;
 import dev.tepui.storage.api.http.ResponseSender.MediaType;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Invocation;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.api.operation.RequestAdmission;
+import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestBudget;
@@ -15,8 +18,8 @@ import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
@@ -24,9 +27,9 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Handles the HTTP requests of one event loop, from their headers to the response. An immediately available response is
@@ -40,8 +43,6 @@ final class ApiExchanges implements AutoCloseable {
     /** Newer SDKs wait at least this long before they retry. */
     private static final CharSequence RETRY_AFTER_MILLIS = HttpHeaders.createOptimized("x-amz-retry-after");
 
-    private static final String AMAZON_JSON = "application/x-amz-json-1.0";
-    private static final String AMAZON_JSON_1_1 = "application/x-amz-json-1.1";
     private static final String PREFLIGHT_CACHED_SECONDS = "172800";
     private static final String UNKNOWN = "Unknown";
     private static final String TOO_LARGE = "RequestEntityTooLarge";
@@ -67,6 +68,7 @@ final class ApiExchanges implements AutoCloseable {
     private final MultiRegionEndpoint multiRegion;
     private final ResponseSender sender;
     private Context context;
+    private TicketReleases releases;
 
     /** The number of operations in flight. Written only by the event loop. */
     private volatile int inFlight;
@@ -85,6 +87,7 @@ final class ApiExchanges implements AutoCloseable {
 
     void on(Context eventLoop) {
         context = eventLoop;
+        releases = new TicketReleases(eventLoop.owner());
     }
 
     /** The number of operations in flight. Thread-safe. */
@@ -162,7 +165,7 @@ final class ApiExchanges implements AutoCloseable {
             ApiError error = Dispatcher.toError(why, UNKNOWN, UNKNOWN);
             sender.output().clear();
             Dispatcher.write(sender.output(), error);
-            sender.sendOutput(request, RequestIds.next(), error.type().status(), responseType(request));
+            sender.sendOutput(request, RequestIds.next(), error.type().status(), MediaTypes.ofResponse(request));
             observer.responded(UNKNOWN, null, error.type().shortName(), 0);
         }
         discardRest(request);
@@ -202,7 +205,7 @@ final class ApiExchanges implements AutoCloseable {
             logIn(request, connection, body);
             return;
         }
-        if (post && (body.isEmpty() || jsonType(request) != null)) {
+        if (post && (body.isEmpty() || MediaTypes.ofBody(request) != null)) {
             new Exchange(request, connection, body, visit).run();
             return;
         }
@@ -276,41 +279,13 @@ final class ApiExchanges implements AutoCloseable {
         sender.sendNothing(request, 200);
     }
 
-    /** The media type of the response: that of the request, if it is supported. */
-    private static MediaType responseType(HttpServerRequest request) {
-        MediaType type = jsonType(request);
-        return type == null ? MediaType.JSON : type;
-    }
-
-    /** The media type of a request's body, or null if it is unsupported. */
-    private static MediaType jsonType(HttpServerRequest request) {
-        String header = request.getHeader(HttpHeaders.CONTENT_TYPE);
-        if (header == null || header.equals(AMAZON_JSON)) {
-            return header == null ? null : MediaType.AMAZON_JSON;
-        }
-        int end = header.indexOf(';');
-        String type = (end < 0 ? header : header.substring(0, end)).trim().toLowerCase(Locale.ROOT);
-        return switch (type) {
-            case AMAZON_JSON -> MediaType.AMAZON_JSON;
-            case AMAZON_JSON_1_1 ->
-                isOfScaling(request) || MultiRegionEndpoint.isKeyLookup(request) ? MediaType.AMAZON_JSON_1_1 : null;
-            case "application/json" -> MediaType.JSON;
-            default -> null;
-        };
-    }
-
-    private static boolean isOfScaling(HttpServerRequest request) {
-        String target = request.getHeader(TARGET);
-        return target != null && target.startsWith(ApiModel.SCALING);
-    }
-
     @Override
     public void close() {
         sender.close();
     }
 
     /** A complete request for an operation. */
-    private final class Exchange {
+    private final class Exchange implements RequestOrigin {
         private final HttpServerRequest request;
         private final IdleConnectionReaper.State connection;
         private final RequestBody body;
@@ -322,6 +297,8 @@ final class ApiExchanges implements AutoCloseable {
         private String operation = UNKNOWN;
         /** Null until the request is parsed. */
         private Call call;
+
+        private RequestAdmission admission;
 
         /** The part of the response that was charged while it was written. */
         private long chargedBytes;
@@ -335,6 +312,16 @@ final class ApiExchanges implements AutoCloseable {
             this.connection = connection;
             this.body = body;
             this.visit = visit;
+        }
+
+        @Override
+        public void resume(Runnable waiting) {
+            context.runOnContext(turn -> waiting.run());
+        }
+
+        @Override
+        public boolean isDisconnected() {
+            return request.response().closed();
         }
 
         void run() {
@@ -376,6 +363,7 @@ final class ApiExchanges implements AutoCloseable {
                 throw Dispatcher.unknownOperation(request.getHeader(TARGET), bytes);
             }
             call = dispatcher.read(caller, entry, bytes, body.memory());
+            admission = dispatcher.requireAdmission(call, this);
             if (dispatcher.deduplicatesRetries()) {
                 call.setInvocation(Invocation.of(
                         request.getHeader(INVOCATION_ID),
@@ -389,39 +377,71 @@ final class ApiExchanges implements AutoCloseable {
 
         private void finish(Operation.ResponseBody response, Throwable failure) {
             changeInFlight(-1);
+            if (admission != null && admission.wasEvicted() && failure != null) {
+                rejectLater(Dispatcher.toError(failure, operation, requestId));
+                return;
+            }
+            try {
+                send(response, failure);
+            } finally {
+                if (admission != null) {
+                    admission.end(failure == null, releases);
+                }
+            }
+        }
+
+        /** Frees the request at once. The delay keeps a client that retries immediately from using the member. */
+        private void rejectLater(ApiError error) {
+            String table = call.table();
+            visit.audit(call, requestId, error);
+            call = null;
+            admission = null;
+            body.memory().release();
+            long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            context.owner().setTimer(Math.max(1, Admission.WAIT_MAX_MILLIS - waitedMillis), timer -> {
+                write(null, error);
+                deliver(error, table);
+            });
+        }
+
+        private void send(Operation.ResponseBody response, Throwable failure) {
             if (failure instanceof RequestBody.TooLargeException) {
                 body.memory().release();
                 sendTooLarge(request);
                 connection.operationEnds(System.nanoTime());
                 return;
             }
-            int status = 200;
-            String result = RequestObserver.OK;
             ApiError error =
                     write(response, failure == null ? null : Dispatcher.toError(failure, operation, requestId));
+            if (visit != null) {
+                visit.audit(call, requestId, error);
+            }
+            deliver(error, call == null ? null : call.table());
+        }
+
+        /** Sends what has been written. */
+        private void deliver(ApiError error, String table) {
+            int status = 200;
+            String result = RequestObserver.OK;
             if (error != null) {
-                if (error.throttling() != null) {
+                if (error.throttling() != null && error.throttling().retryAfterMillis() > 0) {
                     long pause = error.throttling().retryAfterMillis();
                     request.response().putHeader(RETRY_AFTER_MILLIS, Long.toString(pause));
                 }
                 status = error.type().status();
                 result = error.type().shortName();
             }
-            if (visit != null) {
-                visit.audit(call, requestId, error);
-            }
             if (request.response().closed()) {
                 body.memory().release();
             } else {
                 body.memory().takeInAnyCase(Math.max(0, sender.output().length() - chargedBytes));
-                sender.sendOutput(request, requestId, status, responseType(request))
+                sender.sendOutput(request, requestId, status, MediaTypes.ofResponse(request))
                         .onComplete(sent -> body.memory().release());
             }
             // Hands a large buffer over to the connection, which is now its only owner.
             sender.output().clear();
             long now = System.nanoTime();
             connection.operationEnds(now);
-            String table = call == null ? null : call.table();
             observer.responded(operation, table, result, now - startNanos);
         }
 

@@ -6,6 +6,8 @@ import dev.tepui.storage.api.access.signature.RequestHead;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Invocation;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.api.operation.RequestAdmission;
+import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestIds;
@@ -13,6 +15,7 @@ import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.pool.region.ForwardedRequest;
 import dev.tepui.storage.pool.region.ForwardedRequest.Response;
 import dev.tepui.storage.wire.error.ApiError;
@@ -57,6 +60,8 @@ public final class ForwardedRequests {
         /** Null until the request has been parsed. */
         private Call call;
 
+        private RequestAdmission admission;
+
         Execution(ForwardedRequest request, RequestHead head, Operations.Entry entry) {
             this.request = request;
             this.head = head;
@@ -79,6 +84,7 @@ public final class ForwardedRequests {
 
         private CompletionStage<Operation.ResponseBody> start(byte[] body) {
             call = parts.dispatcher().read(visit.authenticate(body), entry, body, memory);
+            admission = parts.dispatcher().requireAdmission(call, RequestOrigin.REMOTE);
             if (parts.dispatcher().deduplicatesRetries()) {
                 call.setInvocation(Invocation.of(
                         head.header("amz-sdk-invocation-id"),
@@ -91,6 +97,9 @@ public final class ForwardedRequests {
 
         private Response finish(String json, Throwable failure) {
             memory.release();
+            if (admission != null) {
+                admission.end(failure == null, Ticket::release);
+            }
             ApiError error = failure == null ? null : Dispatcher.toError(failure, entry.name(), requestId);
             visit.audit(call, requestId, error);
             String result = error == null ? RequestObserver.OK : error.type().shortName();

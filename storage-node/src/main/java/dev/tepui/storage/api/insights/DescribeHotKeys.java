@@ -28,7 +28,7 @@ record DescribeHotKeys(InsightsLookup lookup, HotKeyCollector collector) impleme
         String index = call.request().string("IndexName");
         long limit = Objects.requireNonNullElse(call.request().number("Limit"), DEFAULT_LIMIT);
         return lookup.latest(call, index)
-                .thenCompose(table -> call.execute(
+                .thenCompose(table -> call.authorize(
                         () -> List.of(ItemPlan.ofFullScan(table, index)), () -> describe(table, index, limit)));
     }
 

@@ -22,12 +22,6 @@ public final class ApiErrorMapper {
             + " nothing was changed. Items can be read, deleted, and written without these vectors. An administrator"
             + " can give vectors more memory with spec.vectorMemoryPercent or spec.resources of the StoragePool";
 
-    /** DynamoDB's message for a hot partition of an on-demand table. */
-    private static final String OVERLOADED = "Throughput exceeds the current capacity of your table or index."
-            + " DynamoDB is automatically scaling your table or index so please try again shortly. If exceptions"
-            + " persist, check if you have a hot key:"
-            + " https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-partition-key-design.html";
-
     private ApiErrorMapper() {}
 
     /** The error to respond with; empty if the failure is a bug. */
@@ -39,7 +33,7 @@ public final class ApiErrorMapper {
                     case ExpressionException wrong -> ApiError.validation(wrong.getMessage());
                     case Groups.VectorMemoryFullException full -> ApiError.validation(VECTOR_MEMORY_FULL);
                     case Groups.StorageFullException full -> ApiError.internalServerError(STORAGE_FULL);
-                    case Groups.OverloadedException overloaded -> ApiError.throttling(OVERLOADED);
+                    case Groups.OverloadedException overloaded -> ApiError.throttling(ThrottlingErrors.OVERLOADED);
                     case Groups.UnavailableException ignored ->
                         ApiError.internalServerError("The service is temporarily unavailable; nothing was changed");
                     case Groups.OutcomeUnknownException ignored ->

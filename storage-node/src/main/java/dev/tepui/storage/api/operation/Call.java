@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.pool.Fence;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
@@ -24,6 +25,8 @@ public final class Call {
     private final ReadMemoryAllowance allowance;
     private final TableUsageObserver usage;
     private Invocation invocation;
+    /** Null for a request that is not subject to admission. */
+    private RequestAdmission admission;
     /** Null until they are needed. */
     private List<CompiledStatement> statements;
     /** Null if the request is authorized regardless of the items that it accesses. */
@@ -144,12 +147,30 @@ public final class Call {
         return planAuthorizer != null;
     }
 
+    /** Makes the request's access to items wait for admission. Call before the operation starts. */
+    public RequestAdmission requireAdmission(Admission member, RequestOrigin origin) {
+        admission = new RequestAdmission(member, origin, usage);
+        return admission;
+    }
+
     /**
-     * Runs {@code execution} once its plans are authorized. Every access to items goes through this method.
+     * Runs {@code execution} once its plans are authorized and the request is admitted. Every access to items goes
+     * through this method.
      *
      * @param plans is called only if a policy has conditions on items
      */
-    public <T> CompletionStage<T> execute(Supplier<List<ItemPlan>> plans, Supplier<CompletionStage<T>> execution) {
+    public <T> CompletionStage<T> execute(
+            TableDemand demand, Supplier<List<ItemPlan>> plans, Supplier<CompletionStage<T>> execution) {
+        return authorize(plans, () -> admit(demand, execution));
+    }
+
+    /** Runs {@code execution} once the request is admitted. */
+    public <T> CompletionStage<T> admit(TableDemand demand, Supplier<CompletionStage<T>> execution) {
+        return admission == null ? execution.get() : admission.run(demand, execution);
+    }
+
+    /** Runs {@code execution} once its plans are authorized. */
+    public <T> CompletionStage<T> authorize(Supplier<List<ItemPlan>> plans, Supplier<CompletionStage<T>> execution) {
         if (planAuthorizer == null) {
             return execution.get();
         }
@@ -169,7 +190,12 @@ public final class Call {
     /** Returns a reader on {@code groups} that charges its results to this request's memory. */
     public MeteredReads reads(Groups groups) {
         checkAuthorized();
-        return new MeteredReads(groups, allowance);
+        return new MeteredReads(groups, bytes -> {
+            allowance.take(bytes);
+            if (admission != null) {
+                admission.recordRead(bytes);
+            }
+        });
     }
 
     /** Records the capacity of one read from a table. */

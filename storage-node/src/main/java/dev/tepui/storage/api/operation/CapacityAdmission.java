@@ -53,6 +53,10 @@ public final class CapacityAdmission {
                 .forEach(index -> indexKeys.put(index, counters.of(table, index)));
     }
 
+    String arn() {
+        return arn;
+    }
+
     /** Whether writes must be admitted and charged, for a limit or for Contributor Insights. */
     public boolean metersWrites() {
         return isLimited() || tableKeys != null;

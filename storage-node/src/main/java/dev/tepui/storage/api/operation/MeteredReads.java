@@ -2,6 +2,7 @@ package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.concurrent.CompletionStage;
 
@@ -15,23 +16,8 @@ public record MeteredReads(Groups groups, ReadMemoryAllowance allowance) {
     /** Like {@link Groups#read}, but also fails with a throttling error if the reply exceeds the allowance. */
     public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
         return groups.read(group, read, consistent).thenApply(reply -> {
-            allowance.take(sizeOf(reply));
+            allowance.take(Costs.bytesOf(reply));
             return reply;
         });
-    }
-
-    private static long sizeOf(ReadReply reply) {
-        return switch (reply) {
-            case ReadReply.ItemIs(var item) -> item == null ? 0 : item.array().length;
-            case ReadReply.ItemsAre found ->
-                found.items().stream()
-                        .mapToLong(item -> item == null ? 0 : item.array().length)
-                        .sum();
-            case ReadReply.Page page -> page.scannedBytes();
-            case ReadReply.ChangesAre page -> page.imageBytes();
-            case ReadReply.VectorsAre(var found) ->
-                found.stream().mapToLong(one -> one.entry().array().length).sum();
-            default -> 0;
-        };
     }
 }

@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.operation;
 
+import dev.tepui.storage.pool.admission.Rejection;
+
 /**
  * Receives the table usage of requests, for metrics. Called from any thread, including those of the consensus engine,
  * so it must be fast and must not throw. Only existing tables are reported, by name.
@@ -21,6 +23,12 @@ public interface TableUsageObserver {
 
         @Override
         public void throttled(String table, String index, String reason) {}
+
+        @Override
+        public void admitted(String table, long cost) {}
+
+        @Override
+        public void rejected(String table, Rejection cause) {}
     };
 
     /**
@@ -47,4 +55,10 @@ public interface TableUsageObserver {
      * @param reason the reason that the client receives
      */
     void throttled(String table, String index, String reason);
+
+    /** Reports the estimated cost of an admitted request, in microseconds of CPU time. */
+    void admitted(String table, long cost);
+
+    /** Reports a request that this member or the one that should execute it has not admitted. */
+    void rejected(String table, Rejection cause);
 }

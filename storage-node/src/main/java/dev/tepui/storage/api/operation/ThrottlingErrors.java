@@ -14,6 +14,12 @@ import java.util.Objects;
  * Builds DynamoDB's throttling errors. The messages match DynamoDB's exactly, including their inconsistent full stops.
  */
 public final class ThrottlingErrors {
+    /** DynamoDB's message for a hot partition of an on-demand table. */
+    static final String OVERLOADED = "Throughput exceeds the current capacity of your table or index."
+            + " DynamoDB is automatically scaling your table or index so please try again shortly. If exceptions"
+            + " persist, check if you have a hot key:"
+            + " https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-partition-key-design.html";
+
     private static final String PROVISIONED =
             "The level of configured provisioned throughput for the table was exceeded."
                     + " Consider increasing your provisioning level with the UpdateTable API.";
@@ -46,6 +52,12 @@ public final class ThrottlingErrors {
                 throttled.limit() == Limit.PROVISIONED ? Type.PROVISIONED_THROUGHPUT_EXCEEDED : Type.THROTTLING,
                 message(throttled.limit(), indexOrNull != null && units == Units.WRITE),
                 new ThrottlingReason(reason, resource, throttled.retryAfterMillis()));
+    }
+
+    /** The error for a request that an overloaded member has not admitted. It has waited, so a retry need not. */
+    static ApiError overloaded(String arn, Units units) {
+        String reason = "Table" + units.displayName() + "KeyRangeThroughputExceeded";
+        return ApiError.throttled(Type.THROTTLING, OVERLOADED, new ThrottlingReason(reason, arn, 0));
     }
 
     private static String name(Limit limit) {

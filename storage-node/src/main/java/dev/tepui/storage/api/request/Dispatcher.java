@@ -2,9 +2,12 @@ package dev.tepui.storage.api.request;
 
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.RequestAdmission;
+import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.TableUsageObserver;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ThrottlingReason;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -28,8 +31,10 @@ public final class Dispatcher {
     private final Map<String, Operations.Entry> byName = new HashMap<>();
     private final Operations operations;
     private final TableUsageObserver usage;
+    private final Admission admission;
 
-    public Dispatcher(Operations operations, TableUsageObserver usage) {
+    public Dispatcher(Operations operations, TableUsageObserver usage, Admission admission) {
+        this.admission = admission;
         this.operations = operations;
         this.usage = usage;
         for (Operations.Entry entry : operations.entries()) {
@@ -57,6 +62,11 @@ public final class Dispatcher {
     public Call read(Caller caller, Operations.Entry entry, byte[] body, RequestMemory memory) {
         Structure request = RequestReader.read(entry.shape(), body, body.length, memory.parsed());
         return new Call(caller, request, body, memory, usage);
+    }
+
+    /** Subjects a parsed request to admission. The caller must end the result. */
+    public RequestAdmission requireAdmission(Call call, RequestOrigin origin) {
+        return call.requireAdmission(admission, origin);
     }
 
     /**

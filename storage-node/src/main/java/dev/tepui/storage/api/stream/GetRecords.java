@@ -3,6 +3,7 @@ package dev.tepui.storage.api.stream;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.MeteredReads;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.changelog.Change;
@@ -10,6 +11,7 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.pool.admission.Demand;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.StreamRecordJson;
@@ -49,14 +51,22 @@ final class GetRecords implements Operation {
             if (found == null || found.table().number() != iterator.table()) {
                 throw streamNotFound();
             }
-            MeteredReads reads = call.reads(streams.groups());
-            // Records are trimmed by age, so a search for a time within the retention period misses none of its own.
-            boolean passesTrimmed = iterator.target() != null
-                    && iterator.target().millis() >= streams.retention().oldestMillis();
-            return known(iterator)
-                    .thenCompose(group -> new TimestampSearch(reads).advance(iterator, passesTrimmed))
-                    .thenCompose(advanced -> read(reads, advanced, found, most));
+            TableDemand demand = new TableDemand(
+                    Demand.of(Demand.Kind.CHANGES, iterator.table()),
+                    found.table().name(),
+                    found.arn().tableIn(streams.region()));
+            return call.admit(demand, () -> seekAndRead(call.reads(streams.groups()), iterator, found, most));
         });
+    }
+
+    private CompletionStage<ResponseBody> seekAndRead(
+            MeteredReads reads, ShardIterator iterator, StreamLookup.Found found, int most) {
+        // Records are trimmed by age, so a search for a time within the retention period misses none of its own.
+        boolean passesTrimmed = iterator.target() != null
+                && iterator.target().millis() >= streams.retention().oldestMillis();
+        return known(iterator)
+                .thenCompose(group -> new TimestampSearch(reads).advance(iterator, passesTrimmed))
+                .thenCompose(advanced -> read(reads, advanced, found, most));
     }
 
     private CompletionStage<ResponseBody> read(

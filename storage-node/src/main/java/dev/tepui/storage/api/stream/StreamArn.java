@@ -34,6 +34,11 @@ record StreamArn(String table, String label) implements Comparable<StreamArn> {
 
     /** The ARN in a region. */
     String in(String region) {
-        return "arn:aws:dynamodb:" + region + ":" + ACCOUNT + ":table/" + table + "/stream/" + label;
+        return tableIn(region) + "/stream/" + label;
+    }
+
+    /** The ARN of the stream's table in a region. */
+    String tableIn(String region) {
+        return "arn:aws:dynamodb:" + region + ":" + ACCOUNT + ":table/" + table;
     }
 }

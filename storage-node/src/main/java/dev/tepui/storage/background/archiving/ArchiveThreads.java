@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
  * Dedicated threads for archiving tasks, which block on the object store and on groups. It is a port so that tests can
  * control time.
  */
-public interface ArchiveThreads extends AutoCloseable {
+public interface ArchiveThreads {
     /** Classes of work that must not wait for each other. */
     enum Lane {
         /** Changes of all tables. */
@@ -35,7 +35,6 @@ public interface ArchiveThreads extends AutoCloseable {
      */
     <T> T await(CompletionStage<T> stage);
 
-    /** Interrupts running tasks. */
-    @Override
-    void close();
+    /** Pays for a step of a full copy from the background budget, and blocks until the next may begin. */
+    void pace(long micros);
 }

@@ -93,6 +93,5 @@ public final class ArchiveWork implements AutoCloseable {
         archiving.close();
         diskTasks.close();
         storeTasks.close();
-        parts.threads().close();
     }
 }

@@ -5,7 +5,7 @@ import dev.tepui.storage.archive.file.FullCopy;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.table.Table;
-import java.util.concurrent.CompletableFuture;
+import dev.tepui.storage.pool.admission.Costs;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,11 +15,6 @@ import java.util.function.BooleanSupplier;
  */
 final class FullCopyWriter {
     private static final long SECOND_MILLIS = 1_000;
-
-    /** After each page the thread pauses for this multiple of the page's duration, to leave CPU and disk to clients. */
-    private static final int PAUSE_FACTOR = 3;
-
-    private static final long PAUSE_MAX_MILLIS = 1_000;
 
     /**
      * The result of a full copy.
@@ -57,7 +52,6 @@ final class FullCopyWriter {
         GroupReader.ItemCount began = group.count(table.number());
         FullCopy copy = writer.copy(KeyCodec.of(table), began.at());
         while (next != null) {
-            long asked = parts.scheduler().nowMillis();
             ReadReply.Page page = group.items(
                     table.number(), next, parts.catalogue().current().get().poolVersion());
             if (page == null || !wanted.getAsBoolean()) {
@@ -67,7 +61,9 @@ final class FullCopyWriter {
             parts.observer().copied(table.name(), page.scannedBytes());
             next = page.lastKey() == null ? null : new KeyCodec.Range(KeyCodec.after(page.lastKey()), next.to());
             if (next != null) {
-                pause(parts.scheduler().nowMillis() - asked);
+                parts.threads()
+                        .pace(Costs.ofRead(page.items().size(), page.scannedBytes())
+                                + Costs.ofBytes(page.scannedBytes()));
             }
         }
         long firstMillis = Math.max(group.time().millis() + SECOND_MILLIS, thisSecond());
@@ -83,11 +79,5 @@ final class FullCopyWriter {
     private long thisSecond() {
         long now = parts.catalogue().millis().get().orElse(0);
         return now - now % SECOND_MILLIS;
-    }
-
-    private void pause(long millis) {
-        CompletableFuture<Void> rested = new CompletableFuture<>();
-        parts.scheduler().schedule(() -> rested.complete(null), Math.clamp(PAUSE_FACTOR * millis, 0, PAUSE_MAX_MILLIS));
-        parts.threads().await(rested);
     }
 }

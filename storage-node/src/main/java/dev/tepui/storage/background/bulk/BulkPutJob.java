@@ -8,13 +8,13 @@ import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.BulkProgress;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class BulkPutJob implements JobWork {
      */
     public record Parts(
             Groups groups,
-            Scheduler scheduler,
+            BackgroundRunner runner,
             Supplier<Catalogue> catalogue,
             Function<String, ObjectStore> buckets,
             Function<String, BulkJournal> journals,
@@ -72,7 +72,7 @@ public final class BulkPutJob implements JobWork {
 
     @Override
     public Job.Counts run(Job job, int part) throws InterruptedException {
-        JobCommands commands = new JobCommands(parts.groups(), parts.scheduler());
+        JobCommands commands = new JobCommands(parts.groups(), parts.runner());
         if (progress(job).input() == null && job.stopReason() == null) {
             BulkPutRequest.Input input = parts.request(job).input();
             List<ObjectStore.Entry> objects = new InputObjects(input, parts.buckets()).list();

@@ -1,16 +1,16 @@
 package dev.tepui.storage.background.bulk;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.FailureReason;
 import java.util.concurrent.ExecutionException;
 
 /** Submits the catalogue commands of a bulk put. They are safe to retry, so it retries during a failover. Blocking. */
-record JobCommands(Groups groups, Scheduler scheduler) {
+record JobCommands(Groups groups, BackgroundRunner runner) {
     private static final long RETRY_TIMEOUT_MILLIS = 30_000;
     private static final long PAUSE_MILLIS = 200;
 
@@ -20,7 +20,7 @@ record JobCommands(Groups groups, Scheduler scheduler) {
      * @throws InterruptedException also if the job has ended
      */
     Job submit(Command.OfBulkPut command) throws InterruptedException {
-        long sinceMillis = scheduler.nowMillis();
+        long sinceMillis = runner.nowMillis();
         while (true) {
             try {
                 Reply reply = groups.write(Replica.CATALOGUE, command)
@@ -31,11 +31,11 @@ record JobCommands(Groups groups, Scheduler scheduler) {
                 }
                 throw new InterruptedException("the job has ended");
             } catch (ExecutionException failure) {
-                if (scheduler.nowMillis() - sinceMillis >= RETRY_TIMEOUT_MILLIS) {
+                if (runner.nowMillis() - sinceMillis >= RETRY_TIMEOUT_MILLIS) {
                     throw new Groups.UnavailableException(
                             "cannot record the job's progress: " + FailureReason.of(failure.getCause()));
                 }
-                Pause.await(scheduler, PAUSE_MILLIS);
+                runner.pause(PAUSE_MILLIS);
             }
         }
     }

@@ -7,6 +7,8 @@ import dev.tepui.storage.archive.bulk.BulkReport;
 import dev.tepui.storage.archive.importexport.BulkRecord;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.background.job.JobFailedException;
+import dev.tepui.storage.background.runner.ItemLoader;
+import dev.tepui.storage.background.runner.LoadWindow;
 import dev.tepui.storage.model.catalogue.BulkProgress;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -15,6 +17,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.wire.error.ApiError;
 import java.io.IOException;
 import java.util.HashSet;
@@ -55,7 +58,8 @@ final class PartAttempt {
     private final TargetTable target;
     private final RateLimiter limiter;
     private final PartResults results;
-    private final BulkWriter writer;
+    private final BulkPutTarget writes;
+    private final ItemLoader<BulkPutTarget.Write> loader;
 
     /** The objects that have been finished since the last checkpoint, by their number in the listing. */
     private final SortedMap<Integer, BulkManifest.Outcome> finished = new TreeMap<>();
@@ -87,7 +91,8 @@ final class PartAttempt {
                 new TargetTable(parts, (BulkPut) claimed.work(), output.wants(BulkReport.Kind.CONDITION_CHECK_FAILURE));
         limiter = new RateLimiter(now());
         results = new PartResults(claimed, part, output, parts.buckets().apply(output.bucket()), limiter);
-        writer = new BulkWriter(parts.groups(), parts.scheduler(), target::table, this::origin, results);
+        writes = new BulkPutTarget(parts.groups(), target::table, this::origin, results);
+        loader = new ItemLoader<>(parts.runner(), Work.BULK_PUT, new LoadWindow(), writes);
         objects = start.objects();
         recordsOfObject = start.records();
         records = start.counts().read();
@@ -142,14 +147,14 @@ final class PartAttempt {
         ObjectRecords content = new ObjectRecords(request.input(), parts.model().get(), input.open(object));
         try (content) {
             for (long index = 0; ; index++) {
-                long now = awaitTurn();
+                awaitTurn();
                 BulkRecord record = content.next();
                 if (record == null) {
                     return BulkManifest.Outcome.complete(recordsOfObject);
                 }
                 // The records before the checkpoint are skipped.
                 if (index == recordsOfObject) {
-                    write(record, source, now);
+                    write(record, source);
                     records++;
                     recordsOfObject++;
                     bytes = Math.max(bytes, bytesBefore + Math.min(content.storedBytes(), object.bytes()));
@@ -166,7 +171,7 @@ final class PartAttempt {
         }
     }
 
-    private void write(BulkRecord record, String source, long nowMillis) throws InterruptedException {
+    private void write(BulkRecord record, String source) throws InterruptedException {
         Command.PutItem put;
         try {
             put = target.compile(record);
@@ -177,8 +182,7 @@ final class PartAttempt {
         target.authorize(put);
         limiter.take(Math.ceilDiv(ItemCodec.sizeBytes(put.item().array()), ItemSize.WRITE_UNIT_BYTES));
         long position = Command.BulkOrigin.position(objects, recordsOfObject);
-        writer.add(new BulkWriter.Write(
-                put, source, recordsOfObject, position, PutCompiler.heapBytes(record, put), nowMillis));
+        loader.add(new BulkPutTarget.Write(put, source, recordsOfObject, position, PutCompiler.heapBytes(record, put)));
     }
 
     private Command.BulkOrigin origin(List<Long> positions) {
@@ -191,11 +195,11 @@ final class PartAttempt {
     }
 
     /**
-     * Does what is due between two records, and waits for the rate limit. Returns the time.
+     * Does what is due between two records, and waits for the rate limit.
      *
      * @throws JobFailedException if the job must stop
      */
-    private long awaitTurn() throws InterruptedException {
+    private void awaitTurn() throws InterruptedException {
         while (true) {
             long now = now();
             if (now >= pollAtMillis) {
@@ -213,9 +217,9 @@ final class PartAttempt {
                     ? 0
                     : limiter.waitMillis((double) request.maxWriteUnits() / activeParts, now);
             if (waitMillis == 0) {
-                return now;
+                return;
             }
-            Pause.await(parts.scheduler(), Math.min(waitMillis, POLL_MILLIS));
+            parts.runner().pause(Math.min(waitMillis, POLL_MILLIS));
         }
     }
 
@@ -250,9 +254,9 @@ final class PartAttempt {
      * @throws InterruptedException also if another attempt has claimed the part
      */
     private boolean tryCheckpoint(long moreRecords) throws InterruptedException {
-        writer.drain();
+        loader.drain();
         results.flush();
-        if (writer.isTableGone()) {
+        if (writes.isTableGone()) {
             return false;
         }
         if (!finished.isEmpty()) {
@@ -278,6 +282,6 @@ final class PartAttempt {
     }
 
     private long now() {
-        return parts.scheduler().nowMillis();
+        return parts.runner().nowMillis();
     }
 }

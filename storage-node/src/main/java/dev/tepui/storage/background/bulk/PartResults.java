@@ -14,7 +14,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /** Counts and reports the outcomes of one attempt's records, starting from a checkpoint. Not thread-safe. */
-final class PartResults implements BulkWriter.Observer {
+final class PartResults implements BulkPutTarget.Observer {
     private static final String CORRUPT = "The S3 object could not be decompressed";
 
     private final ObjectStore bucket;
@@ -56,7 +56,7 @@ final class PartResults implements BulkWriter.Observer {
     }
 
     @Override
-    public void failed(BulkWriter.Write write, Reply reply) {
+    public void failed(BulkPutTarget.Write write, Reply reply) {
         Bytes item = write.put().item();
         if (reply instanceof Reply.ConditionFailed(var old)) {
             report(

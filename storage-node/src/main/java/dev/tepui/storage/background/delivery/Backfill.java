@@ -6,6 +6,9 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
+import dev.tepui.storage.pool.admission.Costs;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.task.FailureReason;
 import java.util.List;
@@ -15,25 +18,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records a group's existing items in its change log for one consumer, one page at a time. */
-record Backfill(Groups groups, Table table, int group, ChangeConsumer consumer) {
+record Backfill(Groups groups, BackgroundBudget budget, Table table, int group, ChangeConsumer consumer) {
     private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
-    private static final int ITEMS_MAX = 100;
-    private static final int ITEMS_MAX_BYTES = 256 << 10;
-    private static final int PLACES_MAX = 1_000;
+    private static final int ITEMS_MAX = 1_000;
+
+    /** An item costs as much as this many bytes. */
+    private static final int ITEM_BYTES = 256;
+
+    /** An item is read, recorded, read again and delivered. */
+    private static final int COST_FACTOR = 3;
 
     /** Records the next items after a position. Completes with false if the table can no longer be read. */
     CompletionStage<Boolean> recordAfter(Bytes after) {
+        int bytesMax = budget.stepBytes();
+        int itemsMax = Math.min(ITEMS_MAX, bytesMax / ITEM_BYTES);
         Read read = consumer.wantsDeletions()
-                ? new Read.GetPlaces(table.number(), after, PLACES_MAX)
+                ? new Read.GetPlaces(table.number(), after, itemsMax)
                 : new Read.GetRange(
-                        table.number(),
-                        KeyCodec.after(after),
-                        null,
-                        Read.Direction.FORWARD,
-                        ITEMS_MAX,
-                        ITEMS_MAX_BYTES);
+                        table.number(), KeyCodec.after(after), null, Read.Direction.FORWARD, itemsMax, bytesMax);
         KeyCodec codec = KeyCodec.of(table);
-        return groups.read(group, read, true).thenCompose(reply -> switch (reply) {
+        return groups.read(group, read, true).thenCompose(this::pay).thenCompose(reply -> switch (reply) {
             case ReadReply.Page page ->
                 record(after, page.items().stream().map(codec::positionOf).toList(), page.lastKey());
             case ReadReply.PlacesAre page ->
@@ -65,9 +69,18 @@ record Backfill(Groups groups, Table table, int group, ChangeConsumer consumer) 
         });
     }
 
+    private CompletionStage<ReadReply> pay(ReadReply reply) {
+        int items = switch (reply) {
+            case ReadReply.Page page -> page.items().size();
+            case ReadReply.PlacesAre page -> page.places().size();
+            default -> 0;
+        };
+        return budget.spend(Work.BACKFILL, COST_FACTOR * Costs.ofWrite(items, Costs.bytesOf(reply)))
+                .thenApply(paid -> reply);
+    }
+
     private CompletionStage<Boolean> record(Bytes after, List<Bytes> places, Bytes through) {
-        return groups.write(group, new Command.RecordItems(table.number(), consumer.capture(), after, places, through))
-                .thenAccept(Delivery::check)
-                .thenApply(recorded -> true);
+        Command record = new Command.RecordItems(table.number(), consumer.capture(), after, places, through);
+        return groups.write(group, record).thenAccept(Delivery::check).thenApply(recorded -> true);
     }
 }

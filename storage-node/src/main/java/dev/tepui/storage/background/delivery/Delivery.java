@@ -104,7 +104,7 @@ final class Delivery {
         this.group = term.group();
         this.consumer = consumer;
         this.failures = new DeliveryFailures(parts, table, group, consumer);
-        this.backfill = new Backfill(parts.groups(), table, group, consumer);
+        this.backfill = new Backfill(parts.groups(), parts.runner().budget(), table, group, consumer);
         this.window = new BatchingWindow(consumer);
     }
 
@@ -121,7 +121,7 @@ final class Delivery {
      * position must be looked up, because the group did not know the consumer yet or had to wait for its parent.
      */
     boolean isWakeUpDue() {
-        long now = parts.scheduler().nowMillis();
+        long now = parts.runner().nowMillis();
         return delivered == null ? now >= turnAtMillis : window.hasEnded(now);
     }
 
@@ -153,7 +153,7 @@ final class Delivery {
     }
 
     private void scheduleRound(long millis) {
-        parts.scheduler()
+        parts.runner()
                 .schedule(
                         () -> {
                             // A stopping node has already shut down its executor.
@@ -179,7 +179,7 @@ final class Delivery {
                 } else if (!wakes.compareAndSet(seen, 0)) {
                     scheduleRound(lingerMillis);
                 } else if (unsaved) {
-                    parts.scheduler().schedule(this::wake, SAVE_MILLIS);
+                    parts.runner().schedule(this::wake, SAVE_MILLIS);
                 }
             }
         });
@@ -223,7 +223,7 @@ final class Delivery {
                     if (turn) {
                         delivered = capture.progress().passed();
                     } else {
-                        turnAtMillis = parts.scheduler().nowMillis() + SAVE_MILLIS;
+                        turnAtMillis = parts.runner().nowMillis() + SAVE_MILLIS;
                     }
                 });
     }
@@ -269,7 +269,7 @@ final class Delivery {
         if (!window.isOpen() && flights.isEmpty()) {
             oldestAtMillis = page.changes().getFirst().atMillis();
         }
-        return switch (window.add(page, progress, parts.scheduler().nowMillis())) {
+        return switch (window.add(page, progress, parts.runner().nowMillis())) {
             case WAIT -> saveIfDue().thenApply(saved -> false);
             case READ_AGAIN -> CompletableFuture.completedFuture(true);
             case SEND -> send(page, progress);
@@ -357,7 +357,7 @@ final class Delivery {
     }
 
     private boolean isDue() {
-        return parts.scheduler().nowMillis() - savedAtMillis >= SAVE_MILLIS;
+        return parts.runner().nowMillis() - savedAtMillis >= SAVE_MILLIS;
     }
 
     private CompletionStage<Void> saveIfDue() {
@@ -366,7 +366,7 @@ final class Delivery {
 
     /** A deposed leader saves nothing, or its successor would skip a part of the changes that it is repeating. */
     private CompletionStage<Void> save() {
-        savedAtMillis = parts.scheduler().nowMillis();
+        savedAtMillis = parts.runner().nowMillis();
         unsaved = true;
         if (!leadership.isHeld()) {
             return CompletableFuture.completedFuture(null);

@@ -41,7 +41,7 @@ final class DeliveryFailures {
         this.table = table;
         this.group = group;
         this.consumer = consumer;
-        this.bugs = new TaskFailureLog("change-delivery", parts.scheduler()::nowMillis);
+        this.bugs = new TaskFailureLog("change-delivery", parts.runner()::nowMillis);
     }
 
     void report(Throwable cause) {
@@ -63,7 +63,7 @@ final class DeliveryFailures {
 
     /** Logs with a rate limit, because a consumer may be unavailable for days. */
     private void log(String reason) {
-        long now = parts.scheduler().nowMillis();
+        long now = parts.runner().nowMillis();
         if (!reason.equals(logged) || now - loggedAtMillis >= LOG_MILLIS) {
             loggedAtMillis = now;
             logged = reason;
@@ -79,7 +79,7 @@ final class DeliveryFailures {
 
     /** Records the failure in the group, so that every node can report it. */
     private void record(String reason) {
-        long now = parts.scheduler().nowMillis();
+        long now = parts.runner().nowMillis();
         if (failingSinceMillis == 0) {
             failingSinceMillis = now;
         }

@@ -1,11 +1,11 @@
 package dev.tepui.storage.background.delivery;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class DeliveryScheduler {
      *
      * @param executor runs the long-running work
      */
-    public record Parts(Groups groups, Scheduler scheduler, Executor executor, DeliveryObserver observer) {}
+    public record Parts(Groups groups, BackgroundRunner runner, Executor executor, DeliveryObserver observer) {}
 
     /**
      * Determines which deliveries run.
@@ -68,7 +68,7 @@ public final class DeliveryScheduler {
     public DeliveryScheduler(Parts parts, Scope scope) {
         this.parts = parts;
         this.scope = scope;
-        this.task = PeriodicTask.of("change-delivery", PERIOD_MILLIS, parts.scheduler(), this::refresh);
+        this.task = PeriodicTask.of("change-delivery", PERIOD_MILLIS, parts.runner(), this::refresh);
     }
 
     /** Starts delivering. */

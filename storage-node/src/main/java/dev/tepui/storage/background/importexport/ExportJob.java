@@ -25,7 +25,9 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.KeyElement;
+import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;
 import java.io.ByteArrayOutputStream;
@@ -49,12 +51,16 @@ import java.util.stream.Stream;
  * @param request the shape of an ExportTableToPointInTime request
  */
 record ExportJob(
+        Pacer pacer,
         ObjectStores stores,
         ScratchSpace.Factory scratch,
         Supplier<Catalogue> catalogue,
         Function<Job, ArchiveEnds.End> ends,
         Supplier<Shape> request)
         implements JobWork {
+    /** The cost of decoding and formatting an item. Its bytes are also decompressed and compressed again. */
+    private static final int ITEM_MICROS = 10;
+
     private static final byte[] NOTHING = new byte[0];
 
     @Override
@@ -107,14 +113,13 @@ record ExportJob(
         return filter.keys() == null ? owned : owned.intersection(filter.range(table(export)));
     }
 
-    private static Job.Counts items(
-            Job.Export export, ExportFilter filter, ArchiveReader archive, int part, DataFiles files)
+    private Job.Counts items(Job.Export export, ExportFilter filter, ArchiveReader archive, int part, DataFiles files)
             throws InterruptedException {
         long items = 0;
         long bytes = 0;
         try (ArchiveCursor<ArchivedItem> reading = archive.items(export.archive(), part, export.toMillis())) {
             for (ArchivedItem item = reading.next(); item != null; item = reading.next()) {
-                stopWhenInterrupted();
+                pace(item.item());
                 if (filter.accepts(item.item())) {
                     Bytes written = filter.project(item.item());
                     files.add(written);
@@ -136,8 +141,8 @@ record ExportJob(
         try (ArchiveCursor<NetChange> reading =
                 archive.changes(export.archive(), part, export.fromMillis(), export.toMillis())) {
             for (NetChange change = reading.next(); change != null; change = reading.next()) {
-                stopWhenInterrupted();
                 Bytes any = change.after() == null ? change.before() : change.after();
+                pace(any);
                 if (filter.accepts(any)) {
                     Bytes written = filter.project(any);
                     files.add(new ChangedItem(
@@ -153,7 +158,8 @@ record ExportJob(
         return new Job.Counts(items, items, bytes, 0);
     }
 
-    private static void stopWhenInterrupted() throws InterruptedException {
+    private void pace(Bytes item) throws InterruptedException {
+        pacer.pace(ITEM_MICROS + 2 * Costs.ofBytes(item.array().length));
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

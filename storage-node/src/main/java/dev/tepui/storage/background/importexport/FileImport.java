@@ -4,8 +4,10 @@ import dev.tepui.storage.archive.importexport.ImportRequest;
 import dev.tepui.storage.archive.importexport.ItemReader;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
-import dev.tepui.storage.background.job.TableLoader;
+import dev.tepui.storage.background.job.NewTableTarget;
+import dev.tepui.storage.background.runner.ItemLoader;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
@@ -26,7 +28,7 @@ import java.util.Map;
 final class FileImport {
     private final ImportRequest request;
     private final Table table;
-    private final TableLoader loader;
+    private final ItemLoader<Command.LoadedItem> loader;
     private final ImportErrors errors;
     private final KeyCodec keys;
     private final IndexKeys indexKeys;
@@ -34,7 +36,7 @@ final class FileImport {
     private long imported;
     private long bytes;
 
-    FileImport(ImportRequest wanted, Table table, TableLoader loader, ImportErrors errors) {
+    FileImport(ImportRequest wanted, Table table, ItemLoader<Command.LoadedItem> loader, ImportErrors errors) {
         this.request = wanted;
         this.table = table;
         this.loader = loader;
@@ -83,7 +85,7 @@ final class FileImport {
         if (ItemCodec.sizeBytes(encoded) > ItemSize.ITEM_MAX_BYTES) {
             return ItemSize.TOO_LARGE;
         }
-        loader.add(keys.encode(item), new Bytes(encoded));
+        loader.add(NewTableTarget.item(keys.encode(item), new Bytes(encoded)));
         imported++;
         return null;
     }

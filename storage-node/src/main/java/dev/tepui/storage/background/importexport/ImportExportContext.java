@@ -6,9 +6,10 @@ import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.bulk.BulkPutJob;
 import dev.tepui.storage.background.job.JobWork;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.Map;
@@ -25,10 +26,10 @@ import java.util.function.Supplier;
 public record ImportExportContext(
         Supplier<ApiModel> model, Provisioning provisioning, String region, BulkPutAccess access) {
     /** Returns the job implementation for bulk puts. {@code collectionMaxBytes} limits an item collection. */
-    public JobWork bulkPuts(PoolMember pool, Scheduler scheduler, ObjectStores stores, long collectionMaxBytes) {
+    public JobWork bulkPuts(PoolMember pool, BackgroundRunner runner, ObjectStores stores, long collectionMaxBytes) {
         return new BulkPutJob(new BulkPutJob.Parts(
                 pool.groups(),
-                scheduler,
+                runner,
                 pool.tables()::current,
                 bucket -> new UserBucket(bucket, stores),
                 job -> BulkJournal.open(stores, pool.poolId(), job),
@@ -39,10 +40,11 @@ public record ImportExportContext(
 
     /** Returns the job implementations for exports and imports. */
     public Map<Class<? extends Job.Work>, JobWork> works(
-            PoolMember pool, Scheduler scheduler, ObjectStores stores, ScratchSpace.Factory scratch) {
+            PoolMember pool, BackgroundRunner runner, ObjectStores stores, ScratchSpace.Factory scratch) {
         return Map.of(
                 Job.Export.class,
                 new ExportJob(
+                        runner.budget().pacer(Work.EXPORT),
                         stores,
                         scratch,
                         pool.tables()::current,
@@ -51,7 +53,7 @@ public record ImportExportContext(
                 Job.Import.class,
                 new ImportJob(new ImportJob.Parts(
                         pool.groups(),
-                        scheduler,
+                        runner,
                         pool.tables(),
                         stores,
                         new ImportTableCreator(pool.tables(), pool.groups(), provisioning, region),

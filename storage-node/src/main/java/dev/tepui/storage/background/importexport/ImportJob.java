@@ -5,12 +5,14 @@ import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
-import dev.tepui.storage.background.job.TableLoader;
+import dev.tepui.storage.background.job.NewTableTarget;
+import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.runner.ItemLoader;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +35,7 @@ final class ImportJob implements JobWork {
      */
     record Parts(
             Groups groups,
-            Scheduler scheduler,
+            BackgroundRunner runner,
             Tables tables,
             ObjectStores stores,
             ImportTableCreator newTable,
@@ -66,13 +68,13 @@ final class ImportJob implements JobWork {
                 .filter(one -> one.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new JobFailedException("TableNotFound", "The table has been deleted", null));
-        TableLoader loader = new TableLoader(parts.groups(), parts.scheduler(), table);
+        ItemLoader<Command.LoadedItem> loader = NewTableTarget.loader(parts.groups(), parts.runner(), table);
         ImportErrors errors = new ImportErrors(wanted.bucket(), parts.newTable().importArn(job, table.name()));
         FileImport items = new FileImport(wanted, table, loader, errors);
         for (String name : names) {
             items.read(bucket, name);
         }
-        loader.finish();
+        loader.drain();
         report(bucket, job, part, errors);
         return items.counts();
     }

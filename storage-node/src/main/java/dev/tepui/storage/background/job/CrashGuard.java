@@ -22,15 +22,15 @@ public final class CrashGuard {
     private static final Logger LOG = LoggerFactory.getLogger(CrashGuard.class);
     private static final long PERIOD_MILLIS = 250;
 
-    private final JobRunner.Parts parts;
+    private final JobScheduler.Parts parts;
     private final AttemptJournal journal;
     private final PeriodicTask reporting;
 
     /** Creates the guard; {@link #start} begins the reporting. */
-    public CrashGuard(JobRunner.Parts parts, AttemptJournal journal) {
+    public CrashGuard(JobScheduler.Parts parts, AttemptJournal journal) {
         this.parts = parts;
         this.journal = journal;
-        this.reporting = new PeriodicTask("job-crash-reports", PERIOD_MILLIS, parts.scheduler(), this::reportNext);
+        this.reporting = new PeriodicTask("job-crash-reports", PERIOD_MILLIS, parts.runner(), this::reportNext);
     }
 
     /** Reports the crashes of earlier processes. */

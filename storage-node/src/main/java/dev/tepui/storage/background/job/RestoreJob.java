@@ -7,31 +7,33 @@ import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.runner.ItemLoader;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.function.Supplier;
 
 /** Restores a table's items from an archive into a new table, with one part per source group. */
 public final class RestoreJob implements JobWork {
     private final Groups groups;
-    private final Scheduler scheduler;
+    private final BackgroundRunner runner;
     private final Supplier<Catalogue> catalogue;
     private final ObjectStores stores;
     private final ScratchSpace.Factory scratch;
 
     public RestoreJob(
             Groups groups,
-            Scheduler scheduler,
+            BackgroundRunner runner,
             Supplier<Catalogue> catalogue,
             ObjectStores stores,
             ScratchSpace.Factory scratch) {
         this.groups = groups;
-        this.scheduler = scheduler;
+        this.runner = runner;
         this.catalogue = catalogue;
         this.stores = stores;
         this.scratch = scratch;
@@ -45,18 +47,19 @@ public final class RestoreJob implements JobWork {
                 .findFirst()
                 .orElseThrow(() -> new JobFailedException("TableNotFound", "The table has been deleted.", null));
         KeyCodec keys = KeyCodec.of(table);
-        TableLoader loader = new TableLoader(groups, scheduler, table);
+        ItemLoader<Command.LoadedItem> loader = NewTableTarget.loader(groups, runner, table);
         long items = 0;
         long bytes = 0;
         ArchiveReader reader = new ArchiveReader(store(), scratch);
         try (ArchiveCursor<ArchivedItem> reading = reader.items(restore.archive(), part, restore.atMillis())) {
             for (ArchivedItem item = reading.next(); item != null; item = reading.next()) {
-                loader.add(keys.place(KeyCodec.Key.at(item.position()).bytes()), item.item());
+                loader.add(NewTableTarget.item(
+                        keys.place(KeyCodec.Key.at(item.position()).bytes()), item.item()));
                 items++;
                 bytes += ItemCodec.sizeBytes(item.item().array());
             }
         }
-        loader.finish();
+        loader.drain();
         return new Job.Counts(items, items, bytes, 0);
     }
 

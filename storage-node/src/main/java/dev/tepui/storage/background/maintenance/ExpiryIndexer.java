@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
@@ -12,9 +13,11 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.ExpiryState;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
+import dev.tepui.storage.pool.admission.Costs;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +47,7 @@ public final class ExpiryIndexer {
     private static final Bytes START = new Bytes(new byte[0]);
 
     private final Groups groups;
+    private final BackgroundBudget budget;
     private final Supplier<Catalogue> catalogue;
     private final IntPredicate leads;
     private final PeriodicTask task;
@@ -64,11 +68,12 @@ public final class ExpiryIndexer {
      *
      * @param leads whether this node leads a group
      */
-    public ExpiryIndexer(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, Scheduler scheduler) {
+    public ExpiryIndexer(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, BackgroundRunner runner) {
         this.groups = groups;
+        this.budget = runner.budget();
         this.catalogue = catalogue;
         this.leads = leads;
-        this.task = new PeriodicTask("ttl-indexing", PERIOD_MILLIS, scheduler, this::round);
+        this.task = new PeriodicTask("ttl-indexing", PERIOD_MILLIS, runner, this::round);
     }
 
     /** Starts the task. */
@@ -137,7 +142,7 @@ public final class ExpiryIndexer {
                 null,
                 Read.Direction.FORWARD,
                 PAGE_ITEMS,
-                PAGE_BYTES);
+                Math.min(PAGE_BYTES, budget.stepBytes()));
         return groups.read(group, range, false).thenCompose(reply -> {
             if (!(reply instanceof ReadReply.Page page)) {
                 return CompletableFuture.completedFuture(null);
@@ -151,7 +156,8 @@ public final class ExpiryIndexer {
             Bytes after = catalogue.get().poolVersion() >= PoolVersion.SPLITS ? through : null;
             Command index =
                     new Command.IndexExpiries(table.number(), state.version(), positions, page.lastKey(), after);
-            return groups.write(group, index).thenAccept(indexed -> {});
+            long cost = Costs.ofWrite(page.items().size(), page.scannedBytes());
+            return groups.write(group, index).thenCompose(indexed -> budget.spend(Work.EXPIRY, cost));
         });
     }
 }

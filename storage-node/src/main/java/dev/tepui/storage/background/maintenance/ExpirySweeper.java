@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
@@ -8,9 +9,10 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.admission.Costs;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,7 +60,7 @@ public final class ExpirySweeper {
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
             Supplier<OptionalLong> poolMillis,
-            Scheduler scheduler,
+            BackgroundRunner runner,
             long collectionMaxBytes,
             ObjIntConsumer<String> deleted) {}
 
@@ -89,8 +91,8 @@ public final class ExpirySweeper {
     /** Creates the worker; {@link #start} starts it. */
     public ExpirySweeper(Parts parts) {
         this.parts = parts;
-        this.budget = new SweepBudget(parts.scheduler()::nowMillis);
-        this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.budget = new SweepBudget(parts.runner()::nowMillis);
+        this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, parts.runner(), this::round);
     }
 
     /** Starts the task. */
@@ -145,7 +147,7 @@ public final class ExpirySweeper {
         CompletionStage<Long> lag = CompletableFuture.completedFuture(0L);
         for (Table table : tables) {
             lag = lag.thenCompose(
-                    before -> sweep(group, table, nowSeconds, parts.scheduler().nowMillis() + PERIOD_MILLIS)
+                    before -> sweep(group, table, nowSeconds, parts.runner().nowMillis() + PERIOD_MILLIS)
                             .thenApply(here -> Math.max(before, here)));
         }
         return lag;
@@ -171,7 +173,7 @@ public final class ExpirySweeper {
                 return CompletableFuture.completedFuture(0L);
             }
             long lag = nowSeconds - expired.oldestSeconds();
-            boolean over = parts.scheduler().nowMillis() >= untilMillis;
+            boolean over = parts.runner().nowMillis() >= untilMillis;
             int granted = over ? 0 : budget.take(expired.positions().size());
             if (granted == 0) {
                 return CompletableFuture.completedFuture(lag);
@@ -185,7 +187,8 @@ public final class ExpirySweeper {
     private CompletionStage<Void> delete(int group, Table table, long nowSeconds, List<Bytes> positions) {
         Command command = new Command.DeleteExpired(
                 table.number(), nowSeconds, positions, LocalIndexes.of(table, parts.collectionMaxBytes()));
-        return parts.groups().write(group, command).thenAccept(reply -> {
+        CompletionStage<Void> paid = parts.runner().budget().spend(Work.EXPIRY, Costs.ofWrite(2 * positions.size(), 0));
+        return paid.thenCompose(now -> parts.groups().write(group, command)).thenAccept(reply -> {
             if (reply instanceof Reply.Swept swept) {
                 parts.deleted().accept(table.name(), swept.items());
             }

@@ -1,12 +1,11 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Reclaims the disk space of deleted data on this member, on a dedicated thread. */
@@ -16,19 +15,18 @@ public final class SpaceReclamation implements AutoCloseable {
     /** Delay between two steps, during which the free space is measured again. */
     private static final long STEP_MILLIS = 200;
 
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("space-reclamation").factory());
     private final PeriodicTask task;
     private volatile boolean busy;
 
     /** Creates the task; {@link #start} starts it. */
-    public SpaceReclamation(Store store, Supplier<Disk> disk, Scheduler scheduler) {
+    public SpaceReclamation(Store store, Supplier<Disk> disk, BackgroundRunner runner) {
+        Executor thread = runner.lane("space-reclamation", 1);
         Runnable step = () -> {
             Disk now = disk.get();
             busy = store.reclaimSpace(now.low(), now.freeBytes());
         };
         task = new PeriodicTask(
-                        "space-reclamation", PERIOD_MILLIS, scheduler, () -> CompletableFuture.runAsync(step, thread))
+                        "space-reclamation", PERIOD_MILLIS, runner, () -> CompletableFuture.runAsync(step, thread))
                 .withDelay(() -> busy ? STEP_MILLIS : PERIOD_MILLIS)
                 .withRetryDelay(PERIOD_MILLIS)
                 .withLongRuns();
@@ -43,6 +41,5 @@ public final class SpaceReclamation implements AutoCloseable {
     @Override
     public void close() {
         task.close();
-        thread.shutdown();
     }
 }

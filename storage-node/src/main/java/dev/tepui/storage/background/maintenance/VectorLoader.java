@@ -1,11 +1,12 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.pool.LocalVectors;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Pacer;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,39 +33,33 @@ public final class VectorLoader implements AutoCloseable {
     private static final long FINAL_SAVE_MILLIS = 1_000;
 
     private final LocalVectors vectors;
-    private final Scheduler scheduler;
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            2,
-            2,
-            60,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().daemon().name("vectors").factory());
+    private final BackgroundRunner runner;
     private final PeriodicTask loading;
     private final PeriodicTask building;
     private final PeriodicTask saving;
 
     /** Creates the worker; {@link #start} starts it. */
-    public VectorLoader(LocalVectors vectors, Scheduler scheduler) {
+    public VectorLoader(LocalVectors vectors, BackgroundRunner runner) {
         this.vectors = vectors;
-        this.scheduler = scheduler;
-        threads.allowCoreThreadTimeOut(true);
+        this.runner = runner;
+        Executor threads = runner.lane("vectors", 2);
+        Pacer pacer = runner.budget().pacer(Work.HNSW);
         loading = new PeriodicTask(
                         "vector-loading",
                         PERIOD_MILLIS,
-                        scheduler,
+                        runner,
                         () -> CompletableFuture.runAsync(vectors::syncIndexes, threads))
                 .withLongRuns();
         building = new PeriodicTask(
                         "hnsw-index-building",
                         PERIOD_MILLIS,
-                        scheduler,
-                        () -> CompletableFuture.runAsync(vectors::buildGraphs, threads))
+                        runner,
+                        () -> CompletableFuture.runAsync(() -> vectors.buildGraphs(pacer), threads))
                 .withLongRuns();
         saving = new PeriodicTask(
                         "hnsw-index-saving",
                         SAVE_PERIOD_MILLIS,
-                        scheduler,
+                        runner,
                         () -> CompletableFuture.runAsync(vectors::saveGraphs, threads))
                 .withLongRuns()
                 .withRetryDelay(SAVE_RETRY_MILLIS);
@@ -75,7 +70,7 @@ public final class VectorLoader implements AutoCloseable {
         loading.start();
         building.start();
         saving.start();
-        scheduler.schedule(vectors::endWaiting, READY_WITHIN_MILLIS);
+        runner.schedule(vectors::endWaiting, READY_WITHIN_MILLIS);
     }
 
     @Override
@@ -83,10 +78,8 @@ public final class VectorLoader implements AutoCloseable {
         loading.close();
         building.close();
         saving.close();
-        threads.shutdownNow();
         // On a new thread, because a build and a load may still occupy the others.
-        CompletableFuture.runAsync(
-                        vectors::saveGraphs, Thread.ofPlatform().daemon().name("vectors")::start)
+        CompletableFuture.runAsync(vectors::saveGraphs, task -> runner.start("vectors", task))
                 .orTimeout(FINAL_SAVE_MILLIS, TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> {
                     LOG.warn("cannot save all HNSW indexes; the next start rebuilds the missing ones", failure);

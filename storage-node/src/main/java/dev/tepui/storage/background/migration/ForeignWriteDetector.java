@@ -1,7 +1,7 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.bulk.Pause;
 import dev.tepui.storage.background.migration.source.SourceChange;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -9,7 +9,6 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +26,7 @@ import java.util.stream.IntStream;
  * once reverse replication has caught up. If the target's item has not been written meanwhile and the source's still
  * differs, another client wrote it. Blocking.
  */
-record ForeignWriteDetector(Groups groups, Scheduler scheduler, Transfer transfer, int table, String capture) {
+record ForeignWriteDetector(Groups groups, BackgroundRunner runner, Transfer transfer, int table, String capture) {
     /** A group can report an unchanged item as changed, so such items are checked again. */
     private static final int ROUNDS_MAX = 3;
 
@@ -65,12 +64,12 @@ record ForeignWriteDetector(Groups groups, Scheduler scheduler, Transfer transfe
     }
 
     private boolean awaitPassed(ReverseBacklog start) throws InterruptedException {
-        long endMillis = scheduler.nowMillis() + WAIT_MAX_MILLIS;
+        long endMillis = runner.nowMillis() + WAIT_MAX_MILLIS;
         for (ReverseBacklog now = start; !now.hasPassed(start); now = ReverseBacklog.read(groups, table, capture)) {
-            if (scheduler.nowMillis() >= endMillis) {
+            if (runner.nowMillis() >= endMillis) {
                 return false;
             }
-            Pause.await(scheduler, POLL_MILLIS);
+            runner.pause(POLL_MILLIS);
         }
         return true;
     }

@@ -1,18 +1,18 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.bulk.Pause;
-import dev.tepui.storage.background.job.LoadWindow;
 import dev.tepui.storage.background.migration.MigrationPlanner.Decision;
 import dev.tepui.storage.background.migration.MigrationPlanner.StreamStatus;
 import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.runner.LoadWindow;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.migration.MigrationFencedException;
 import dev.tepui.storage.pool.migration.MigrationSession;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Stages;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -53,31 +53,32 @@ final class MigrationAttempt implements AutoCloseable {
             MigrationContext context, MigrationSession session, SourceTable source, Consumer<RuntimeException> log) {
         this.context = context;
         this.session = session;
-        Scheduler scheduler = context.scheduler();
-        recorder = new ProgressRecorder(session, scheduler);
+        BackgroundRunner runner = context.runner();
+        recorder = new ProgressRecorder(session, runner);
         this.source = source;
         transfer = transfer(context, session, source);
         feed = new SourceFeed(context, source, transfer, recorder);
         sweeps = new TableSweeps(context, transfer, recorder, log);
-        following = new Backoff(scheduler::nowMillis, log);
-        stepping = new Backoff(scheduler::nowMillis, log);
-        measuring = new Backoff(scheduler::nowMillis, log);
-        saving = new Backoff(scheduler::nowMillis, log);
-        backlogDueMillis = scheduler.nowMillis();
+        following = new Backoff(runner::nowMillis, log);
+        stepping = new Backoff(runner::nowMillis, log);
+        measuring = new Backoff(runner::nowMillis, log);
+        saving = new Backoff(runner::nowMillis, log);
+        backlogDueMillis = runner.nowMillis();
     }
 
     private Transfer transfer(MigrationContext context, MigrationSession session, SourceTable source) {
         Table table = session.table();
-        Scheduler scheduler = context.scheduler();
+        BackgroundRunner runner = context.runner();
         ItemKeys keys = ItemKeys.of(table);
         // The stream has its own window, so that a copy cannot starve it.
-        StreamApplier stream = new StreamApplier(new SessionItems(session, new LoadWindow(), scheduler), keys);
+        StreamApplier stream =
+                new StreamApplier(new SessionItems(session, new LoadWindow(), runner, Work.MIGRATION_STREAM), keys);
         long units = table.migration().spec().copy().maxReadCapacityUnits();
         return new Transfer(
-                new SourceReader(source, scheduler, context.permits(), stream::nextSequence, units),
+                new SourceReader(source, runner, context.permits(), stream::nextSequence, units),
                 () -> SourceCheck.check(
                         table, source.describe(), recorder.state().sourceId()),
-                new SessionItems(session, context.copyWindow(), scheduler),
+                new SessionItems(session, context.copyWindow(), runner, Work.MIGRATION),
                 stream,
                 keys,
                 context.permits(),
@@ -111,7 +112,7 @@ final class MigrationAttempt implements AutoCloseable {
     private void round(Table table) throws InterruptedException {
         Migration migration = table.migration();
         if (!tryRun(following, () -> feed.advance(table))) {
-            Pause.await(context.scheduler(), SourceFeed.POLL_MILLIS);
+            context.runner().pause(SourceFeed.POLL_MILLIS);
         }
         sweeps.collect();
         if (feed.hasGap()) {
@@ -213,9 +214,9 @@ final class MigrationAttempt implements AutoCloseable {
         }
         boolean restores =
                 recorder.state().mayDiffer() && table.migration().cutover().epoch() != 0;
-        long pauseMillis = context.scheduler().nowMillis() + RESTORE_MILLIS;
+        long pauseMillis = context.runner().nowMillis() + RESTORE_MILLIS;
         while (restores && !rollback.tryRestore()) {
-            if (context.scheduler().nowMillis() >= pauseMillis) {
+            if (context.runner().nowMillis() >= pauseMillis) {
                 return;
             }
         }
@@ -236,12 +237,12 @@ final class MigrationAttempt implements AutoCloseable {
         String capture = table.migration().reverseCapture();
         if (capture == null) {
             reverseFailure = null;
-        } else if (context.scheduler().nowMillis() >= backlogDueMillis) {
+        } else if (context.runner().nowMillis() >= backlogDueMillis) {
             long readMillis = context.nowMillis();
             ReverseBacklog backlog = ReverseBacklog.read(context.groups(), table.number(), capture);
             recorder.recordReverse(backlog.caughtUpMillis(readMillis));
             reverseFailure = backlog.failure();
-            backlogDueMillis = context.scheduler().nowMillis() + REVERSE_BACKLOG_MILLIS;
+            backlogDueMillis = context.runner().nowMillis() + REVERSE_BACKLOG_MILLIS;
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.job.LoadWindow;
 import dev.tepui.storage.background.migration.source.SourceExport;
 import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.runner.LoadWindow;
 import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 record MigrationContext(
         Groups groups,
         Tables tables,
-        Scheduler scheduler,
+        BackgroundRunner runner,
         LongSupplier epochMillis,
         Function<MigrationSpec.Source, SourceTable> sources,
         Function<MigrationSpec.Export, SourceExport> exports,

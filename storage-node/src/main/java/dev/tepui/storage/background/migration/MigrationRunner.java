@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.bulk.Pause;
 import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationSpec;
@@ -23,8 +22,8 @@ final class MigrationRunner implements AutoCloseable {
     MigrationRunner(MigrationContext context, Table table) {
         this.context = context;
         this.table = table;
-        this.failures = new TaskFailureLog(MigrationWork.TASK, context.scheduler()::nowMillis);
-        this.thread = new Workers(context.scheduler(), this::log);
+        this.failures = new TaskFailureLog(MigrationWork.TASK, context.runner()::nowMillis);
+        this.thread = new Workers(context.runner(), this::log);
         thread.start(this::run);
     }
 
@@ -55,7 +54,7 @@ final class MigrationRunner implements AutoCloseable {
                 log(fenced);
             }
             // Leaves time to close this runner if the migration has ended or another member leads the catalogue.
-            Pause.await(context.scheduler(), 2 * MigrationWork.PERIOD_MILLIS);
+            context.runner().pause(2 * MigrationWork.PERIOD_MILLIS);
         }
     }
 

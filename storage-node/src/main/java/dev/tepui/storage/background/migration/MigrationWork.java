@@ -2,11 +2,12 @@ package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
-import dev.tepui.storage.background.job.LoadWindow;
 import dev.tepui.storage.background.migration.source.ExportFiles;
 import dev.tepui.storage.background.migration.source.SourceSettings;
 import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.migration.source.sdk.SdkSourceTable;
+import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.runner.LoadWindow;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.ExternalCredentials;
@@ -18,7 +19,6 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.migration.Migrations;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.List;
 import java.util.Map;
@@ -68,19 +68,19 @@ public final class MigrationWork implements AutoCloseable {
     private boolean closed;
 
     /** Creates the work; {@link #start} starts it. */
-    public MigrationWork(PoolMember pool, Scheduler scheduler, Parts parts) {
+    public MigrationWork(PoolMember pool, BackgroundRunner runner, Parts parts) {
         LongSupplier clock = pool.clock()::timestampMillis;
         this.context = new MigrationContext(
                 pool.groups(),
                 pool.tables(),
-                scheduler,
+                runner,
                 clock,
                 source -> SdkSourceTable.open(settings(source, parts.allowed()), parts.credentials(), clock),
                 export -> ExportFiles.open(parts.objectStores(), parts.model(), export.bucket(), export.manifestKey()),
                 new PagePermits(Runtime.getRuntime().maxMemory()),
                 new LoadWindow());
         this.leads = () -> pool.leads(Replica.CATALOGUE);
-        this.task = PeriodicTask.of(TASK, PERIOD_MILLIS, scheduler, this::reconcile);
+        this.task = PeriodicTask.of(TASK, PERIOD_MILLIS, runner, this::reconcile);
     }
 
     private static SourceSettings settings(MigrationSpec.Source source, AllowedSources allowed) {
@@ -112,7 +112,7 @@ public final class MigrationWork implements AutoCloseable {
                         .thenApply(saved ->
                                 RunnerStateCodec.decode(saved.position()).sourceId()),
                 key -> migrations.item(table, key),
-                context.scheduler());
+                context.runner());
         return List.of(new ReverseConsumer(table, parts));
     }
 

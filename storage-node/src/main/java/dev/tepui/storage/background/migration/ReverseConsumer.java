@@ -1,12 +1,12 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.bulk.Pause;
 import dev.tepui.storage.background.delivery.ChangeBatch;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.background.delivery.NotDeliveredException;
 import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.ItemCodec;
@@ -15,7 +15,6 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,7 +65,7 @@ final class ReverseConsumer implements ChangeConsumer {
             Supplier<SourceTable> source,
             Supplier<CompletionStage<String>> sourceId,
             Function<Item, CompletionStage<Item>> targetItem,
-            Scheduler scheduler) {}
+            BackgroundRunner runner) {}
 
     private final Table table;
     private final Parts parts;
@@ -113,7 +112,7 @@ final class ReverseConsumer implements ChangeConsumer {
         Requests requests = new Requests(leadership);
         try {
             if (established.add(leadership)) {
-                Pause.await(parts.scheduler(), FAILOVER_WAIT_MILLIS);
+                parts.runner().pause(FAILOVER_WAIT_MILLIS);
             }
             checkSource();
             requireLeadership(Stages.await(leadership.confirm()));
@@ -140,7 +139,7 @@ final class ReverseConsumer implements ChangeConsumer {
     }
 
     private void checkSource() throws InterruptedException {
-        long now = parts.scheduler().nowMillis();
+        long now = parts.runner().nowMillis();
         if (now >= checkDueMillis) {
             if (sourceId == null) {
                 sourceId = Stages.await(parts.sourceId().get());
@@ -189,7 +188,7 @@ final class ReverseConsumer implements ChangeConsumer {
             try {
                 parts.source().get().write(writes.puts(), writes.deletedKeys(), () -> {
                     requireLeadership(leadership.isHeld());
-                    sentMillis = parts.scheduler().nowMillis();
+                    sentMillis = parts.runner().nowMillis();
                 });
                 return null;
             } catch (SourceException failure) {
@@ -197,7 +196,7 @@ final class ReverseConsumer implements ChangeConsumer {
                     return failure;
                 }
                 hasTimedOut = failure.kind() == SourceException.Kind.UNREACHABLE
-                        && parts.scheduler().nowMillis() - sentMillis >= TIMED_OUT_MILLIS;
+                        && parts.runner().nowMillis() - sentMillis >= TIMED_OUT_MILLIS;
                 throw failure;
             }
         }

@@ -1,19 +1,26 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.job.LoadWindow;
+import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.runner.ItemLoader;
+import dev.tepui.storage.background.runner.LoadWindow;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.pool.admission.Costs;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.migration.MigrationSession;
 import dev.tepui.storage.pool.migration.MigrationWrite;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Stages;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
-/** The items of a target in this pool. Writes are paced by a {@link LoadWindow}, so that they yield to replication. */
-record SessionItems(MigrationSession session, LoadWindow window, Scheduler scheduler) implements TargetItems {
+/**
+ * The items of a target in this pool.
+ *
+ * @param work the kind under which writes are paid from the background budget
+ */
+record SessionItems(MigrationSession session, LoadWindow window, BackgroundRunner runner, Work work)
+        implements TargetItems, ItemLoader.Target<MigrationWrite> {
     private static final int PAGE_ITEMS_MAX = 5_000;
 
     /** The key, the version and the framing of a write in a log entry. */
@@ -21,28 +28,41 @@ record SessionItems(MigrationSession session, LoadWindow window, Scheduler sched
 
     @Override
     public void write(List<MigrationWrite> writes) throws InterruptedException {
-        List<CompletionStage<Integer>> sent = new ArrayList<>();
-        for (var chunk : Chunks.of(writes, SessionItems::bytes, Integer.MAX_VALUE, window.batchBytes())) {
-            int bytes = (int) chunk.stream().mapToLong(SessionItems::bytes).sum();
-            window.acquire(bytes);
-            long sentMillis = scheduler.nowMillis();
-            sent.add(CompletableFuture.completedFuture(chunk)
-                    .thenCompose(session::write)
-                    .whenComplete((won, failure) -> window.release(bytes, scheduler.nowMillis() - sentMillis)));
+        ItemLoader<MigrationWrite> loader = new ItemLoader<>(runner, work, window, this);
+        for (MigrationWrite write : writes) {
+            loader.add(write);
         }
-        try {
-            for (CompletionStage<Integer> stage : sent) {
-                Stages.await(stage);
-            }
-        } catch (IllegalArgumentException invalid) {
-            throw new MigrationException(
-                    Problems.INVALID_ITEM,
-                    "An item of the source is larger than 400 KB, or its key is not valid for this table.");
-        }
+        loader.drain();
     }
 
-    private static long bytes(MigrationWrite write) {
-        return Chunks.sizeOf(write.item()) + WRITE_OVERHEAD_BYTES;
+    /** The session routes the writes of a batch itself. */
+    @Override
+    public int groupCount() {
+        return 1;
+    }
+
+    @Override
+    public int groupOf(MigrationWrite write) {
+        return 0;
+    }
+
+    @Override
+    public int bytesOf(MigrationWrite write) {
+        return (int) Chunks.sizeOf(write.item()) + WRITE_OVERHEAD_BYTES;
+    }
+
+    /** A failure ends the load, because the migration retries it and reports it in its status. */
+    @Override
+    public CompletionStage<Supplier<List<MigrationWrite>>> send(int group, List<MigrationWrite> writes) {
+        return session.write(writes).handle((won, failure) -> () -> switch (Stages.unwrap(failure)) {
+            case null -> List.of();
+            case IllegalArgumentException invalid ->
+                throw new MigrationException(
+                        Problems.INVALID_ITEM,
+                        "An item of the source is larger than 400 KB, or its key is not valid for this table.");
+            case RuntimeException other -> throw other;
+            default -> throw new IllegalStateException(failure);
+        });
     }
 
     @Override
@@ -53,6 +73,8 @@ record SessionItems(MigrationSession session, LoadWindow window, Scheduler sched
     @Override
     public Page scan(Bytes afterOrNull) throws InterruptedException {
         var page = Stages.await(session.scan(afterOrNull, PAGE_ITEMS_MAX));
+        long bytes = page.items().stream().mapToLong(Chunks::sizeOf).sum();
+        Stages.await(runner.budget().spend(work, Costs.ofRead(page.items().size(), bytes)));
         return new Page(page.items(), page.next());
     }
 }

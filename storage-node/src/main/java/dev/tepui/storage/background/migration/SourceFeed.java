@@ -125,7 +125,7 @@ final class SourceFeed implements AutoCloseable {
         if (!unapplied.get().isEmpty()) {
             report(table, unapplied.get());
             tryRecordPosition();
-        } else if (context.scheduler().nowMillis() >= positionDueMillis) {
+        } else if (context.runner().nowMillis() >= positionDueMillis) {
             tryRecordPosition();
         }
     }
@@ -136,7 +136,7 @@ final class SourceFeed implements AutoCloseable {
             return false;
         }
         recorder.update(state -> state.withStream(follower.checkpoint()));
-        positionDueMillis = context.scheduler().nowMillis() + POSITION_MILLIS;
+        positionDueMillis = context.runner().nowMillis() + POSITION_MILLIS;
         return true;
     }
 

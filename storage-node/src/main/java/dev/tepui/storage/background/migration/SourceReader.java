@@ -1,12 +1,11 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.bulk.Pause;
 import dev.tepui.storage.background.bulk.RateLimiter;
 import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -40,7 +39,7 @@ final class SourceReader {
     }
 
     private final SourceTable source;
-    private final Scheduler scheduler;
+    private final BackgroundRunner runner;
     private final PagePermits permits;
     private final LongSupplier sequences;
     private final double unitsPerSecond;
@@ -49,13 +48,17 @@ final class SourceReader {
 
     /** {@code unitsPerSecond} is 0 for the default. */
     SourceReader(
-            SourceTable source, Scheduler scheduler, PagePermits permits, LongSupplier sequences, long unitsPerSecond) {
+            SourceTable source,
+            BackgroundRunner runner,
+            PagePermits permits,
+            LongSupplier sequences,
+            long unitsPerSecond) {
         this.source = source;
-        this.scheduler = scheduler;
+        this.runner = runner;
         this.permits = permits;
         this.sequences = sequences;
         this.unitsPerSecond = unitsPerSecond == 0 ? DEFAULT_UNITS_PER_SECOND : unitsPerSecond;
-        this.limiter = new RateLimiter(scheduler.nowMillis());
+        this.limiter = new RateLimiter(runner.nowMillis());
     }
 
     /** Reads the next page of a segment. */
@@ -87,14 +90,14 @@ final class SourceReader {
     private <T> T read(double estimatedUnits, Request<T> request) throws InterruptedException {
         for (long millis = reserve(estimatedUnits); millis > 0; millis = reserve(estimatedUnits)) {
             // Refunds of estimates can end the wait early.
-            Pause.await(scheduler, Math.min(millis, 100));
+            runner.pause(Math.min(millis, 100));
         }
         return permits.with(() -> request.send(sequences.getAsLong()));
     }
 
     /** Returns 0 after charging the units, or how long to wait. */
     private synchronized long reserve(double units) {
-        long millis = limiter.waitMillis(unitsPerSecond, scheduler.nowMillis());
+        long millis = limiter.waitMillis(unitsPerSecond, runner.nowMillis());
         if (millis == 0) {
             limiter.take(units);
         }

@@ -69,7 +69,7 @@ final class TableSweeps implements AutoCloseable {
 
     private Workers replaceWorkers() {
         close();
-        workers = new Workers(context.scheduler(), log);
+        workers = new Workers(context.runner(), log);
         return workers;
     }
 

@@ -43,7 +43,7 @@ record UnappliedChanges(MigrationContext context, Transfer transfer, Table table
             return Optional.of(lacking);
         }
         return new ForeignWriteDetector(
-                        context.groups(), context.scheduler(), transfer, table.number(), migration.reverseCapture())
+                        context.groups(), context.runner(), transfer, table.number(), migration.reverseCapture())
                 .find(byLateness.get(false))
                 .map(foreign -> {
                     lacking.addAll(foreign);

@@ -1,8 +1,7 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.bulk.Pause;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,20 +21,20 @@ final class Workers implements AutoCloseable {
         T run() throws InterruptedException;
     }
 
-    private final Scheduler scheduler;
+    private final BackgroundRunner runner;
     private final Consumer<RuntimeException> log;
     private final List<Thread> threads = new ArrayList<>();
     private final Set<Backoff> failing = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    Workers(Scheduler scheduler, Consumer<RuntimeException> log) {
-        this.scheduler = scheduler;
+    Workers(BackgroundRunner runner, Consumer<RuntimeException> log) {
+        this.runner = runner;
         this.log = log;
     }
 
     /** Starts a task, which starts again if it fails outside {@link #retry}. */
     synchronized Thread start(Task task) {
-        Thread thread = Thread.ofVirtual().name("migration-worker").start(() -> {
+        Thread thread = runner.startWaiting("migration-worker", () -> {
             try {
                 retry(() -> {
                     task.run();
@@ -51,7 +50,7 @@ final class Workers implements AutoCloseable {
 
     /** Repeats an attempt with backoff until it succeeds. */
     <T> T retry(Attempt<T> attempt) throws InterruptedException {
-        Backoff backoff = new Backoff(scheduler::nowMillis, log);
+        Backoff backoff = new Backoff(runner::nowMillis, log);
         try {
             while (!closed) {
                 try {
@@ -60,7 +59,7 @@ final class Workers implements AutoCloseable {
                     if (!closed) {
                         backoff.failed(failure);
                         failing.add(backoff);
-                        Pause.await(scheduler, backoff.waitMillis());
+                        runner.pause(backoff.waitMillis());
                     }
                 }
             }

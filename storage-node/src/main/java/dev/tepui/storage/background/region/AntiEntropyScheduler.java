@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.region;
 
 import dev.tepui.storage.background.region.AntiEntropyRun.Waiter;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
@@ -9,10 +10,10 @@ import dev.tepui.storage.model.region.TombstoneWatermark;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.model.table.TableReplicas;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.task.Stages;
 import java.util.HashMap;
@@ -23,8 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -46,11 +46,6 @@ public final class AntiEntropyScheduler implements AutoCloseable {
     private static final long SETTLING_MAX_MILLIS = 10_000;
     private static final long POLL_MAX_MILLIS = 5_000;
 
-    /** Ratio of pause to work, which limits anti-entropy to a tenth of a CPU. */
-    private static final int PAUSE_FACTOR = 9;
-
-    private static final long REST_MAX_MILLIS = 2_000;
-
     /**
      * The scheduler's dependencies.
      *
@@ -66,7 +61,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
             RegionLink link,
             Supplier<OptionalLong> poolMillis,
             RegionObserver observer,
-            Scheduler scheduler,
+            BackgroundRunner runner,
             long periodMillis,
             Function<String, OptionalInt> peerVersions) {}
 
@@ -74,25 +69,17 @@ public final class AntiEntropyScheduler implements AutoCloseable {
     private final Waiter waiter = new BlockingWaiter();
     private final PeriodicTask task;
 
-    /** Runs block on responses, so they have a dedicated thread. */
-    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            0,
-            1,
-            60,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().daemon().name("comparison").factory());
-
     /** The earliest time of each table's next run, by table number. Accessed only by rounds. */
     private final Map<Integer, Long> next = new HashMap<>();
 
     /** Creates the worker; {@link #start} starts it. */
     public AntiEntropyScheduler(Parts parts) {
         this.parts = parts;
+        Executor executor = parts.runner().lane("anti-entropy", 1);
         this.task = new PeriodicTask(
                         "region-anti-entropy",
                         Math.min(POLL_MAX_MILLIS, parts.periodMillis()),
-                        parts.scheduler(),
+                        parts.runner(),
                         () -> CompletableFuture.runAsync(this::round, executor))
                 .withLongRuns();
     }
@@ -104,11 +91,10 @@ public final class AntiEntropyScheduler implements AutoCloseable {
         }
     }
 
-    /** Stops the task and interrupts a run in progress. */
+    /** Stops the task. The runner interrupts a run in progress. */
     @Override
     public void close() {
         task.close();
-        executor.shutdownNow();
     }
 
     private void round() {
@@ -202,7 +188,8 @@ public final class AntiEntropyScheduler implements AutoCloseable {
 
         @Override
         public void rest(long begunMillis) {
-            pause(Math.clamp(PAUSE_FACTOR * (nowMillis() - begunMillis), 0, REST_MAX_MILLIS));
+            long micros = TimeUnit.MILLISECONDS.toMicros(Math.max(0, nowMillis() - begunMillis));
+            await(parts.runner().budget().spend(Work.ANTI_ENTROPY, micros));
         }
 
         @Override
@@ -217,7 +204,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
 
         private void pause(long millis) {
             CompletableFuture<Void> over = new CompletableFuture<>();
-            parts.scheduler().schedule(() -> over.complete(null), millis);
+            parts.runner().schedule(() -> over.complete(null), millis);
             await(over);
         }
     }

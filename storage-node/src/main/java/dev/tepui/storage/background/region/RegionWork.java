@@ -1,12 +1,12 @@
 package dev.tepui.storage.background.region;
 
 import dev.tepui.storage.background.delivery.ChangeConsumer;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.region.RegionHost;
 import dev.tepui.storage.pool.region.RegionLink;
@@ -55,7 +55,7 @@ public final class RegionWork {
      *
      * @param executor runs the long-running work
      */
-    public RegionWork(PoolMember pool, Scheduler scheduler, Executor executor, Dependencies outside) {
+    public RegionWork(PoolMember pool, BackgroundRunner runner, Executor executor, Dependencies outside) {
         LongSupplier epochMillis = pool.clock()::timestampMillis;
         peerPoller = new RegionPeerPoller(new RegionPeerPoller.Parts(
                 outside.here(),
@@ -64,9 +64,9 @@ public final class RegionWork {
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
                 epochMillis,
-                scheduler,
+                runner,
                 new SharedSettingsSync(new SharedSettingsSync.Parts(
-                        outside.definitions(), pool.tables()::current, outside.provisioning(), scheduler))));
+                        outside.definitions(), pool.tables()::current, outside.provisioning(), runner))));
         responses = new RegionRequestHandler(new RegionRequestHandler.Parts(
                 outside.here(),
                 pool.tables(),
@@ -83,7 +83,7 @@ public final class RegionWork {
                 outside.link(),
                 pool.clock()::millis,
                 outside.observer(),
-                scheduler,
+                runner,
                 outside.compareMillis(),
                 peerPoller::poolVersionOf));
         backlogLimiter = new RegionBacklogLimiter(new RegionBacklogLimiter.Parts(
@@ -91,7 +91,7 @@ public final class RegionWork {
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
                 pool.clock()::millisOrZero,
-                scheduler,
+                runner,
                 outside.awayMillis()));
         sending = new RegionConsumers(new RegionConsumers.Parts(
                 pool.groups(), outside.link(), pool.clock()::millis, executor, new Random(), outside.observer()));

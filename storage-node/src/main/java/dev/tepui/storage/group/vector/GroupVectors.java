@@ -12,6 +12,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.IndexSchema;
+import dev.tepui.storage.task.Pacer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -137,8 +138,8 @@ public final class GroupVectors implements AutoCloseable {
      * Builds HNSW indexes where searches scan many vectors. Blocks for minutes. Call it periodically, from one thread
      * at a time.
      */
-    public void buildGraphs() {
-        resident.values().forEach(index -> index.graphs.build());
+    public void buildGraphs(Pacer pacer) {
+        resident.values().forEach(index -> index.graphs.build(pacer));
     }
 
     /** The indexes that are in memory or are being loaded. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.vector;
 
 import dev.tepui.storage.model.index.Distance;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
+import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ final class HnswBuilder {
 
     /** An approximate upper bound of the heap that a node takes after the build. */
     private static final int NODE_BYTES = 90;
+
+    /** Adding a node takes about this long, and a microsecond more for each dimension. */
+    private static final int NODE_MICROS = 100;
 
     private static final int PROBES = 100;
     private static final int PROBE_TOP_K = 10;
@@ -79,8 +83,8 @@ final class HnswBuilder {
      *
      * @throws CancellationException if the rows are released meanwhile
      */
-    HnswIndex build() {
-        HnswLinks links = links();
+    HnswIndex build(Pacer pacer) {
+        HnswLinks links = links(pacer);
         List<Probe> probes = new ArrayList<>();
         for (Row row : heldOut) {
             float[] vector = new float[rows.dimensions];
@@ -101,7 +105,7 @@ final class HnswBuilder {
         return null;
     }
 
-    private HnswLinks links() {
+    private HnswLinks links(Pacer pacer) {
         try {
             HnswGraphBuilder builder = HnswGraphBuilder.create(
                     new Scorers(),
@@ -118,6 +122,7 @@ final class HnswBuilder {
                     throw new CancellationException("the vectors have been released");
                 }
                 builder.addGraphNode(node);
+                pacer.pace(NODE_MICROS + rows.dimensions);
             }
             return new HnswLinks(builder.getCompletedGraph());
         } catch (IOException e) {

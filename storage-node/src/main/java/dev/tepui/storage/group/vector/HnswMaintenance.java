@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.vector;
 
 import dev.tepui.storage.model.table.VectorKey;
+import dev.tepui.storage.task.Pacer;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -40,10 +41,10 @@ final class HnswMaintenance {
      * Builds one HNSW index for each partition that needs one, as far as spare memory allows. A further build requires
      * another search. Blocks until done, possibly for minutes.
      */
-    void build() {
+    void build(Pacer pacer) {
         for (Partition partition : pending) {
             try {
-                build(partition, rows.loose(partition, partition.graphs()));
+                build(partition, rows.loose(partition, partition.graphs()), pacer);
             } catch (CancellationException released) {
                 LOG.debug(
                         "cancelled the build of an HNSW index index={} reason={}",
@@ -65,14 +66,14 @@ final class HnswMaintenance {
                 : null;
     }
 
-    private void build(Partition partition, Row[] looseOrNull) {
+    private void build(Partition partition, Row[] looseOrNull, Pacer pacer) {
         if (looseOrNull == null
                 || looseOrNull.length < memory.hnswRowsMin()
                 || !memory.canSpareHeap(HnswBuilder.expectedHeapBytes(looseOrNull.length))) {
             return;
         }
         partition.deferBuild(SEARCHES_AFTER_FAILURE);
-        HnswIndex graph = new HnswBuilder(rows, index.distanceFunction(), looseOrNull).build();
+        HnswIndex graph = new HnswBuilder(rows, index.distanceFunction(), looseOrNull).build(pacer);
         if (graph == null) {
             LOG.info("discarding an HNSW index with low recall; searches scan all vectors index={}", index.index());
         } else {

@@ -69,11 +69,42 @@ public enum Metric {
                     + " global secondary index. Absent without a maximum. Every member reports the same value.",
             "table",
             "index"),
+    ADMISSION_COST_SECONDS(
+            "tepui_admission_cost_seconds_total",
+            "Estimated CPU time of the requests for a table that this member has received and admitted. Tables"
+                    + " share an overloaded pool by this cost.",
+            "table"),
+    ADMISSION_REJECTIONS(
+            "tepui_admission_rejections_total",
+            "Requests that were throttled because a member was overloaded, counted on the member that received"
+                    + " them. The cause is timeout, memory, hot_key or disconnected.",
+            "table",
+            "cause"),
+    ADMISSION_WAIT_SECONDS(
+            "tepui_admission_wait_seconds",
+            "Queueing delay, until a request is admitted or rejected. The gate is reads or writes on the member that"
+                    + " receives a request, and readers or proposals on the member that executes it.",
+            "gate"),
+    ADMISSION_WAITING("tepui_admission_waiting_requests", "Requests that are waiting for admission.", "gate"),
+    ADMISSION_LIMIT_SECONDS(
+            "tepui_admission_limit_seconds",
+            "Estimated CPU time of the requests that may be in flight behind a gate. Shrinks while requests are"
+                    + " delayed.",
+            "gate"),
+    BACKGROUND_BUDGET_CPUS(
+            "tepui_background_budget_cpus",
+            "CPUs that background work may use, by its estimated cost. +Inf on a member without client requests."),
+    BACKGROUND_COST_SECONDS("tepui_background_cost_seconds_total", "Estimated CPU time of background work.", "work"),
+    BACKGROUND_WAIT_SECONDS(
+            "tepui_background_wait_seconds_total",
+            "Time for which background work has waited for the budget, to leave the member to clients.",
+            "work"),
     THROTTLE_EVENTS(
             "tepui_throttle_events_total",
             "Reads and writes that were throttled because a table (index is empty) or a global secondary"
-                    + " index exceeded its capacity. Each item of a batch or transaction counts. The reason is the"
-                    + " one that clients receive, such as TableReadProvisionedThroughputExceeded.",
+                    + " index exceeded its capacity, and requests that an overloaded member rejected. For capacity,"
+                    + " each item of a batch or transaction counts. The reason is the one that clients receive, such as"
+                    + " TableReadProvisionedThroughputExceeded.",
             "table",
             "index",
             "reason"),

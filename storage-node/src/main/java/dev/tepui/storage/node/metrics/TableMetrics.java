@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.metrics;
 
 import dev.tepui.storage.api.operation.TableUsageObserver;
+import dev.tepui.storage.pool.admission.Rejection;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Counter;
 import java.util.List;
@@ -20,6 +21,8 @@ public final class TableMetrics implements TableUsageObserver {
     private final Counter conflicts;
     private final Counter expired;
     private final Counter throttled;
+    private final Counter cost;
+    private final Counter rejections;
     private final DoubleAdder allReadUnits = new DoubleAdder();
     private final DoubleAdder allWriteUnits = new DoubleAdder();
     private final TableLabels labels = new TableLabels();
@@ -31,7 +34,8 @@ public final class TableMetrics implements TableUsageObserver {
             Counter.Child writeUnits,
             Counter.Child returned,
             Counter.Child conflicts,
-            Counter.Child expired) {}
+            Counter.Child expired,
+            Counter.Child cost) {}
 
     public TableMetrics(CollectorRegistry registry) {
         readUnits = counter(Metric.CONSUMED_READ_UNITS, registry);
@@ -40,6 +44,8 @@ public final class TableMetrics implements TableUsageObserver {
         conflicts = counter(Metric.TRANSACTION_CONFLICTS, registry);
         expired = counter(Metric.EXPIRED_ITEMS, registry);
         throttled = counter(Metric.THROTTLE_EVENTS, registry);
+        cost = counter(Metric.ADMISSION_COST_SECONDS, registry);
+        rejections = counter(Metric.ADMISSION_REJECTIONS, registry);
     }
 
     private static Counter counter(Metric metric, CollectorRegistry registry) {
@@ -88,6 +94,18 @@ public final class TableMetrics implements TableUsageObserver {
                 .inc();
     }
 
+    @Override
+    public void admitted(String table, long micros) {
+        counters(labels.of(table)).cost().inc(micros / 1e6);
+    }
+
+    @Override
+    public void rejected(String table, Rejection cause) {
+        String label = labels.of(table);
+        counters(label);
+        rejections.labels(label, cause.label()).inc();
+    }
+
     /** The read units of all tables, including deleted ones. */
     public double allReadUnits() {
         return allReadUnits.sum();
@@ -113,7 +131,8 @@ public final class TableMetrics implements TableUsageObserver {
                             writeUnits.labels(name),
                             returned.labels(name),
                             conflicts.labels(name),
-                            expired.labels(name)));
+                            expired.labels(name),
+                            cost.labels(name)));
         }
         return counters;
     }
@@ -125,7 +144,8 @@ public final class TableMetrics implements TableUsageObserver {
         // recorded after it.
         for (String gone : TableLabels.dropped(tables.keySet(), existing)) {
             tables.remove(gone);
-            for (Counter counter : List.of(readUnits, writeUnits, returned, conflicts, expired, throttled)) {
+            for (Counter counter :
+                    List.of(readUnits, writeUnits, returned, conflicts, expired, throttled, cost, rejections)) {
                 TableLabels.remove(counter, gone);
             }
         }

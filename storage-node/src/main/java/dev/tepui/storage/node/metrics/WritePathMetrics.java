@@ -5,7 +5,6 @@ import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteStalls;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CounterMetricFamily;
-import io.prometheus.client.GaugeMetricFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,46 +37,21 @@ public final class WritePathMetrics extends Collector {
     @Override
     public List<MetricFamilySamples> collect() {
         List<MetricFamilySamples> families = new ArrayList<>();
-        families.add(histogram(Metric.RAFT_LOG_FSYNC_SECONDS, sources.fsyncs()));
-        families.add(histogram(Metric.RAFT_COMMIT_SECONDS, sources.commits()));
-        CounterMetricFamily changes = counter(Metric.RAFT_LEADER_CHANGES);
+        families.add(Families.histogram(Metric.RAFT_LOG_FSYNC_SECONDS, Map.of(List.of(), sources.fsyncs())));
+        families.add(Families.histogram(Metric.RAFT_COMMIT_SECONDS, Map.of(List.of(), sources.commits())));
+        CounterMetricFamily changes = Families.counter(Metric.RAFT_LEADER_CHANGES);
         sources.leaderChanges().get().forEach((group, count) -> changes.addMetric(List.of(group.toString()), count));
         families.add(changes);
         try {
             WriteStalls stalls = sources.stalls().get();
-            families.add(counter(Metric.STORE_WRITE_STALL_SECONDS).addMetric(List.of(), stalls.stalledMicros() / 1e6));
-            families.add(gauge(Metric.STORE_WRITES_STOPPED, stalls.stopped() ? 1 : 0));
-            families.add(gauge(Metric.STORE_PENDING_COMPACTION_BYTES, stalls.pendingCompactionBytes()));
+            families.add(Families.counter(Metric.STORE_WRITE_STALL_SECONDS)
+                    .addMetric(List.of(), stalls.stalledMicros() / 1e6));
+            families.add(Families.gauge(Metric.STORE_WRITES_STOPPED).addMetric(List.of(), stalls.stopped() ? 1 : 0));
+            families.add(Families.gauge(Metric.STORE_PENDING_COMPACTION_BYTES)
+                    .addMetric(List.of(), stalls.pendingCompactionBytes()));
         } catch (StoreException | IllegalStateException closed) {
             LOG.debug("cannot collect the write stall metrics reason={}", closed.getMessage());
         }
         return families;
-    }
-
-    private static MetricFamilySamples histogram(Metric metric, LatencyHistogram histogram) {
-        List<MetricFamilySamples.Sample> samples = new ArrayList<>();
-        List<LatencyHistogram.Bucket> buckets = histogram.buckets();
-        for (LatencyHistogram.Bucket bucket : buckets) {
-            String bound = bucket.maxNanos() == Long.MAX_VALUE
-                    ? "+Inf"
-                    : doubleToGoString(bucket.maxNanos() / NANOSECONDS_PER_SECOND);
-            samples.add(new MetricFamilySamples.Sample(
-                    metric.id() + "_bucket", List.of("le"), List.of(bound), bucket.count()));
-        }
-        samples.add(sample(metric.id() + "_count", buckets.getLast().count()));
-        samples.add(sample(metric.id() + "_sum", histogram.sumSeconds()));
-        return new MetricFamilySamples(metric.id(), Type.HISTOGRAM, metric.help(), samples);
-    }
-
-    private static MetricFamilySamples.Sample sample(String name, double value) {
-        return new MetricFamilySamples.Sample(name, List.of(), List.of(), value);
-    }
-
-    private static CounterMetricFamily counter(Metric metric) {
-        return new CounterMetricFamily(metric.id(), metric.help(), List.of(metric.labels()));
-    }
-
-    private static GaugeMetricFamily gauge(Metric metric, double value) {
-        return new GaugeMetricFamily(metric.id(), metric.help(), value);
     }
 }

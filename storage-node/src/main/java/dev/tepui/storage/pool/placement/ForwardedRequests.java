@@ -3,15 +3,16 @@ package dev.tepui.storage.pool.placement;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.pool.placement.Frame.Status;
+import dev.tepui.storage.task.Stages;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -77,8 +78,11 @@ public final class ForwardedRequests {
             return notLeader(group, replica);
         }
         // Decoded here, because the state machine must never see an entry that it cannot read.
-        CommandCodec.decodeRequest(request);
-        return replica.get().propose(request).handle((outcome, failure) -> {
+        Command command = CommandCodec.decodeRequest(request).command();
+        return router.propose(replica.get(), command, request).handle((outcome, failure) -> {
+            if (Stages.unwrap(failure) instanceof Groups.OverloadedException) {
+                return Frame.reject(failure);
+            }
             if (failure != null) {
                 return Frame.respond(Status.UNKNOWN, "proposal failed: " + FailureText.of(failure));
             }
@@ -97,10 +101,9 @@ public final class ForwardedRequests {
         }
         Replica leader = replica.get();
         return leader.readBarrier().thenCompose(ignored -> then.apply(leader)).exceptionally(failure -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            return cause instanceof NotLeaderException
+            return Stages.unwrap(failure) instanceof NotLeaderException
                     ? Frame.respond(Status.NOT_LEADER, leader.leader().orElse(""))
-                    : Frame.respond(Status.REJECTED, String.valueOf(cause.getMessage()));
+                    : Frame.reject(failure);
         });
     }
 
@@ -116,7 +119,7 @@ public final class ForwardedRequests {
         }
         return router.readLocally(group, read)
                 .thenApply(reply -> Frame.respond(Status.OK, ReadCodec.encode(reply)))
-                .exceptionally(failure -> Frame.respond(Status.REJECTED, String.valueOf(failure.getMessage())));
+                .exceptionally(Frame::reject);
     }
 
     /** A node without a replica may have had one, and then knows where the group moved. */

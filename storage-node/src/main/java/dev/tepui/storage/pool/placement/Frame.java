@@ -1,7 +1,9 @@
 package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.model.code.CodeTable;
+import dev.tepui.storage.pool.admission.Rejection;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.Stages;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -12,6 +14,7 @@ import java.util.Arrays;
  * <pre>
  * request:  kind (1 byte) · group (4) · body: a request, a read, or nothing
  * response: status (1 byte) · body: reply, leader's address, or a reason
+ *   REJECTED with the reason "overloaded: " and a cause throttles the request; earlier releases retry it
  * since pool version 2:
  * WRITE_INDEXED  like WRITE; the index of the entry (8) precedes the reply
  * READ_FRESH     like READ_EVENTUAL, with an index (8) before the read; a replica that may lack an acknowledged
@@ -20,6 +23,8 @@ import java.util.Arrays;
  */
 final class Frame {
     static final int REQUEST_HEADER_BYTES = 5;
+
+    private static final String OVERLOADED = "overloaded: ";
 
     /** The status of a response. */
     enum Status {
@@ -44,6 +49,17 @@ final class Frame {
     record Response(Status status, byte[] body) {
         String text() {
             return new String(body, StandardCharsets.UTF_8);
+        }
+
+        /** The failure that a response other than {@link Status#OK} reports. */
+        RuntimeException failure() {
+            String reason = text();
+            for (Rejection rejection : Rejection.values()) {
+                if (reason.equals(OVERLOADED + rejection.label())) {
+                    return new Groups.OverloadedException(rejection);
+                }
+            }
+            return new Groups.UnavailableException(reason);
         }
     }
 
@@ -95,6 +111,16 @@ final class Frame {
 
     static byte[] respond(Status status, String text) {
         return respond(status, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The response to a request that has failed without any effect. */
+    static byte[] reject(Throwable failure) {
+        Throwable cause = Stages.unwrap(failure);
+        return respond(
+                Status.REJECTED,
+                cause instanceof Groups.OverloadedException overloaded
+                        ? OVERLOADED + overloaded.rejection().label()
+                        : String.valueOf(cause.getMessage()));
     }
 
     /** Throws IllegalArgumentException for bytes that no node of this version sends. */

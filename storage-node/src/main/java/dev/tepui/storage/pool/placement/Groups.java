@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.pool.admission.Rejection;
 import dev.tepui.storage.task.OperationalException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -73,11 +74,25 @@ public interface Groups {
         }
     }
 
-    /** This node is overloaded. Nothing was done. */
+    /** A member is overloaded. Nothing was done. */
     final class OverloadedException extends UnavailableException {
-        /** Creates the exception; the message is for logs. */
+        private final Rejection rejection;
+
+        /** Creates the exception for an exhausted limit on memory; the message is for logs. */
         public OverloadedException(String message) {
             super(message);
+            rejection = Rejection.MEMORY;
+        }
+
+        /** Creates the exception for a request that was not admitted. */
+        public OverloadedException(Rejection rejection) {
+            super("the request was not admitted: " + rejection.label());
+            this.rejection = rejection;
+        }
+
+        /** The reason why the request was not admitted. */
+        public Rejection rejection() {
+            return rejection;
         }
     }
 

@@ -35,7 +35,7 @@ final class LeaderCall<T> extends RoutedCall<T> {
                 if (failure == null) {
                     complete(value);
                 } else {
-                    retry(false, FailureText.of(failure));
+                    retryUnlessOverloaded(false, THIS_MEMBER, failure);
                 }
             });
             return;
@@ -68,7 +68,7 @@ final class LeaderCall<T> extends RoutedCall<T> {
                 }
                 case NOT_LEADER ->
                     retry(router.handleRedirect(group, target, response.text()), target + " is not the leader");
-                default -> retry(false, target + ": " + response.text());
+                default -> retryUnlessOverloaded(false, target, response.failure());
             }
         } catch (IllegalArgumentException garbage) {
             retry(false, target + ": " + garbage.getMessage());

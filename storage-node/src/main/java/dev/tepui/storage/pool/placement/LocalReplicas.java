@@ -24,6 +24,11 @@ public interface LocalReplicas {
      */
     boolean mayMiss(int group, Read read, long known);
 
+    /** Returns whether a table or index has provisioned capacity, which gives its requests priority. */
+    default boolean isProvisioned(int table) {
+        return false;
+    }
+
     /** Reads the current local state. May block on disk I/O, so never call it on an event loop. */
     ReadReply read(int group, Read read);
 

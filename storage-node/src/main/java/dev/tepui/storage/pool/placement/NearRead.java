@@ -37,7 +37,7 @@ final class NearRead extends RoutedCall<ReadReply> {
                 if (failure == null) {
                     complete(reply);
                 } else {
-                    retry(false, "the local read failed: " + FailureText.of(failure));
+                    retryUnlessOverloaded(false, THIS_MEMBER, failure);
                 }
             });
             return;
@@ -84,7 +84,7 @@ final class NearRead extends RoutedCall<ReadReply> {
                 acceptsStale = wait.isOver(leader);
                 retry(true, target + " is behind");
             }
-            default -> retry(othersLeft, target + ": " + response.text());
+            default -> retryUnlessOverloaded(othersLeft, target, response.failure());
         }
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.task.Stages;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -10,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
  * outside the lock.
  */
 abstract class RoutedCall<T> {
+    /** Names this member in the reason of a failure. */
+    static final String THIS_MEMBER = "this member";
+
     final Router router;
     final long deadlineMillis;
 
@@ -98,6 +102,18 @@ abstract class RoutedCall<T> {
             now = immediately && ++redirects <= 3;
         }
         next(now, reason);
+    }
+
+    /**
+     * Like {@link #retry}, unless the member was overloaded. A retry would then add to its load, so the call fails, if
+     * it is certain that no attempt has had an effect.
+     */
+    final void retryUnlessOverloaded(boolean immediately, String member, Throwable failure) {
+        if (Stages.unwrap(failure) instanceof Groups.OverloadedException overloaded && !isUncertain()) {
+            result.completeExceptionally(overloaded);
+        } else {
+            retry(immediately, member + ": " + FailureText.of(failure));
+        }
     }
 
     /** Retries after an attempt that may have reached the log. Later attempts must be recognisable as its retries. */

@@ -2,7 +2,6 @@ package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
@@ -13,6 +12,7 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.message.MessageKind;
 import java.time.Duration;
 import java.util.Optional;
@@ -58,6 +58,8 @@ public final class Router implements Groups {
     private static final long SWEEP_MILLIS = 250;
 
     private final Parts parts;
+    private final Admission admission;
+    private final LocalExecution execution;
     private final RoutingHints targets;
     private final FailureLog failures;
 
@@ -73,6 +75,8 @@ public final class Router implements Groups {
     /** Creates the router and starts watching deadlines. */
     public Router(Parts parts) {
         this.parts = parts;
+        this.admission = new Admission(parts.scheduler(), Runtime.getRuntime().availableProcessors());
+        this.execution = new LocalExecution(parts, admission);
         this.targets = new RoutingHints(parts.placement(), parts.self());
         this.failures = new FailureLog(parts.scheduler());
         this.deadlines = PeriodicTask.of("request-deadlines", SWEEP_MILLIS, parts.scheduler(), this::sweep);
@@ -172,7 +176,12 @@ public final class Router implements Groups {
 
     /** Returns the number of requests that this node has rejected because it was overloaded. */
     public long rejected() {
-        return rejected.get();
+        return rejected.get() + admission.rejected();
+    }
+
+    /** Returns the admission of this node's requests, including those that other nodes forward. */
+    public Admission admission() {
+        return admission;
     }
 
     /** Ends every call and accepts no more. */
@@ -183,29 +192,12 @@ public final class Router implements Groups {
 
     /** Reads the local state: inline if the data is in memory, otherwise on a worker. */
     CompletionStage<ReadReply> readLocally(int group, Read read) {
-        try {
-            if (read instanceof Read.GetItem get) {
-                ReadReply reply = parts.local().readFromMemory(group, get);
-                if (reply != null) {
-                    return CompletableFuture.completedFuture(reply);
-                }
-            }
-            CompletableFuture<ReadReply> result = new CompletableFuture<>();
-            Executor workers = read instanceof Read.SearchVectors ? parts.searchers() : parts.workers();
-            workers.execute(() -> {
-                try {
-                    result.complete(parts.local().read(group, read));
-                } catch (RuntimeException failure) {
-                    result.completeExceptionally(new UnavailableException("read failed: " + FailureText.of(failure)));
-                }
-            });
-            return result;
-        } catch (RejectedExecutionException full) {
-            rejected.incrementAndGet();
-            return CompletableFuture.failedFuture(new OverloadedException("too many reads are waiting for a thread"));
-        } catch (RuntimeException failure) {
-            return CompletableFuture.failedFuture(new UnavailableException("read failed: " + FailureText.of(failure)));
-        }
+        return execution.read(group, read);
+    }
+
+    /** Proposes a request to a local leader. Fails with {@link OverloadedException} if it is not admitted. */
+    CompletionStage<Replica.Outcome> propose(Replica leader, Command command, byte[] request) {
+        return execution.propose(leader, command, request);
     }
 
     private <T> CompletionStage<T> start(RoutedCall<T> call) {

@@ -9,9 +9,9 @@ import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.Stages;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 
 /**
  * Routes a write to its group's log so that it is applied at most once.
@@ -48,7 +48,11 @@ final class WriteCall extends RoutedCall<Reply> {
     void attempt(int number) {
         Optional<Replica> local = router.localLeader(group);
         if (local.isPresent()) {
-            local.get().propose(request).whenComplete((outcome, failure) -> {
+            router.propose(local.get(), command, request).whenComplete((outcome, failure) -> {
+                if (Stages.unwrap(failure) instanceof Groups.OverloadedException) {
+                    retryUnlessOverloaded(false, THIS_MEMBER, failure);
+                    return;
+                }
                 if (failure != null) {
                     retryUncertain("proposal failed: " + FailureText.of(failure));
                     return;
@@ -84,7 +88,7 @@ final class WriteCall extends RoutedCall<Reply> {
     private void onResponse(String target, boolean indexed, byte[] bytes, Throwable failure) {
         if (failure != null) {
             router.targets().forgetLeader(group, target);
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            Throwable cause = Stages.unwrap(failure);
             if (cause instanceof NotSentException) {
                 retry(false, cause.getMessage());
             } else {
@@ -108,7 +112,7 @@ final class WriteCall extends RoutedCall<Reply> {
             }
             case NOT_LEADER ->
                 retry(router.handleRedirect(group, target, response.text()), target + " is not the leader");
-            case REJECTED -> retry(false, target + ": " + response.text());
+            case REJECTED -> retryUnlessOverloaded(false, target, response.failure());
             default -> retryUncertain(target + ": " + response.text());
         }
     }

@@ -17,6 +17,7 @@ import dev.tepui.storage.pool.transaction.WriteOutcome.Cancelled;
 import dev.tepui.storage.pool.transaction.WriteOutcome.Committed;
 import dev.tepui.storage.pool.transaction.WriteOutcome.Repeated;
 import dev.tepui.storage.pool.transaction.WriteOutcome.TokenRejected;
+import dev.tepui.storage.task.Stages;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -183,7 +183,7 @@ final class WriteTransaction {
         private CompletableFuture<Response> write(int group, Command command) {
             return tools.groups()
                     .write(group, command)
-                    .handle((reply, failure) -> new Response(reply, unwrap(failure)))
+                    .handle((reply, failure) -> new Response(reply, Stages.unwrap(failure)))
                     .toCompletableFuture();
         }
 
@@ -276,7 +276,7 @@ final class WriteTransaction {
 
         /** A prepare with an unknown outcome is never committed, so nothing has changed. */
         private static Throwable nothingChanged(Throwable failure) {
-            if (failure instanceof Groups.StorageFullException) {
+            if (failure instanceof Groups.StorageFullException || failure instanceof Groups.OverloadedException) {
                 return failure;
             }
             return failure instanceof Groups.UnavailableException || failure instanceof Groups.OutcomeUnknownException
@@ -316,9 +316,5 @@ final class WriteTransaction {
 
     private static AttemptResult obstacle(String obstacle) {
         return new AttemptResult(null, obstacle);
-    }
-
-    private static Throwable unwrap(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

@@ -18,6 +18,8 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -62,7 +64,8 @@ final class Requests {
                         MODEL,
                         pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES),
                         InsightsOperations.of(pool, pool, null)),
-                TableUsageObserver.NONE);
+                TableUsageObserver.NONE,
+                new Admission(new VirtualTime(), 1));
         operations
                 .named("CreateTable")
                 .operation()

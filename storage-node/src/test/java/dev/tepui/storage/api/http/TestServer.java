@@ -28,11 +28,14 @@ import dev.tepui.storage.api.stream.StreamOperations;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.pool.admission.Rejection;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.insights.HotKeyCollector;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.simulation.ManualTime;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -82,6 +85,9 @@ public final class TestServer implements AutoCloseable {
     private final InMemoryPool pool = new InMemoryPool();
     private final Queue<Responded> responded = new ConcurrentLinkedQueue<>();
     private final Map<String, Double> used = new ConcurrentHashMap<>();
+    private final Queue<String> admissions = new ConcurrentLinkedQueue<>();
+    private final ManualTime time = new ManualTime();
+    private final Admission admission = new Admission(time, 2);
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5))
@@ -140,6 +146,16 @@ public final class TestServer implements AutoCloseable {
         public void throttled(String table, String index, String reason) {
             used.merge("throttled " + table + " " + reason, 1.0, Double::sum);
         }
+
+        @Override
+        public void admitted(String table, long cost) {
+            admissions.add("admitted " + table);
+        }
+
+        @Override
+        public void rejected(String table, Rejection cause) {
+            admissions.add(cause.label() + " " + table);
+        }
     }
 
     /** Starts a server with the limits of production. */
@@ -188,7 +204,7 @@ public final class TestServer implements AutoCloseable {
                 () -> new UUID(0, targetIds.incrementAndGet())));
         Operations operations = new Operations(MODEL, environment, others);
         RequestObserver observer = new Observer();
-        Dispatcher dispatcher = new Dispatcher(operations, observer.usage());
+        Dispatcher dispatcher = new Dispatcher(operations, observer.usage(), admission);
         largeRequests = new RequestBudget(config.largeRequestsMaxBytes());
         server = new ApiServer(
                 vertx,
@@ -221,6 +237,20 @@ public final class TestServer implements AutoCloseable {
     public DaxServer accelerate() {
         accelerator.start().toCompletableFuture().join();
         return accelerator;
+    }
+
+    /** The server's admission, whose clock is {@link #admissionTime}. */
+    public Admission admission() {
+        return admission;
+    }
+
+    public ManualTime admissionTime() {
+        return time;
+    }
+
+    /** The decisions of admission so far, as in {@code admitted orders} or {@code timeout orders}. */
+    public Queue<String> admissions() {
+        return admissions;
     }
 
     /** The in-memory pool behind the server. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.operation;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.background.maintenance.ExpiryIndexer;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
@@ -415,9 +416,8 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
     private void settleTimeToLive(String name) {
         Groups atOnce = new AtOnce();
         Supplier<Catalogue> catalogue = () -> machines.get(Replica.CATALOGUE).catalogue();
-        TableStepRunner work =
-                new TableStepRunner(List.of(new TimeToLivePropagationStep(atOnce)), catalogue, () -> true, time);
-        ExpiryIndexer indexing = new ExpiryIndexer(atOnce, catalogue, group -> true, time);
+        var work = new TableStepRunner(List.of(new TimeToLivePropagationStep(atOnce)), catalogue, () -> true, time);
+        ExpiryIndexer indexing = new ExpiryIndexer(atOnce, catalogue, group -> true, new BackgroundRunner(time));
         work.start();
         indexing.start();
         while (stored(name) != null && !stored(name).timeToLive().isSettled()) {

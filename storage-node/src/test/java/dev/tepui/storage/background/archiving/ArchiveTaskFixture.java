@@ -129,7 +129,7 @@ final class ArchiveTaskFixture {
         }
 
         @Override
-        public void close() {}
+        public void pace(long micros) {}
     }
 
     /** A forced recovery of one group. */

@@ -22,7 +22,8 @@ import dev.tepui.storage.archive.objectstore.confined.ConfinedStores;
 import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
 import dev.tepui.storage.background.importexport.UserBucket;
-import dev.tepui.storage.background.job.JobRunner;
+import dev.tepui.storage.background.job.JobScheduler;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.command.Command;
@@ -103,9 +104,10 @@ final class BulkPutServer implements AutoCloseable {
 
     private final ScheduledExecutorService timer =
             new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
+    private final BackgroundRunner runner = new BackgroundRunner(new RealTime());
     private final ObjectStores files;
     private final TestServer server;
-    private final JobRunner jobs;
+    private final JobScheduler jobs;
     private volatile RequestAuthorizer permissions;
 
     BulkPutServer(Path directory) {
@@ -127,18 +129,17 @@ final class BulkPutServer implements AutoCloseable {
                 Stream.of("input", "output", "missing")
                         .map(StoreLocation::parse)
                         .toList());
-        Scheduler time = new RealTime();
         BulkPutJob job = new BulkPutJob(new BulkPutJob.Parts(
                 new InterceptedGroups(),
-                time,
+                runner,
                 pool()::current,
                 bucket -> new UserBucket(bucket, confined),
                 id -> BulkJournal.open(files, "pool", id),
                 new BulkPutAuthorizer(gate, () -> MODEL),
                 () -> MODEL,
                 ItemSize.COLLECTION_MAX_BYTES));
-        jobs = new JobRunner(
-                new JobRunner.Parts(pool(), pool()::current, group -> leads, pool()::nowMillis, time),
+        jobs = new JobScheduler(
+                new JobScheduler.Parts(pool(), pool()::current, group -> leads, pool()::nowMillis, runner),
                 Map.of(BulkPut.class, job));
         jobs.start();
     }
@@ -281,6 +282,7 @@ final class BulkPutServer implements AutoCloseable {
     @Override
     public void close() {
         jobs.close();
+        runner.close();
         timer.shutdownNow();
         server.close();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Images;
@@ -159,7 +160,7 @@ class DeliverySchedulerTest {
                 null,
                 null);
         DeliveryScheduler deliveries = new DeliveryScheduler(
-                new DeliveryScheduler.Parts(pool, time, executor, DeliveryObserver.NONE),
+                new DeliveryScheduler.Parts(pool, new BackgroundRunner(time), executor, DeliveryObserver.NONE),
                 new DeliveryScheduler.Scope(
                         pool::current,
                         table -> List.of(consumer),

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Change;
@@ -122,7 +123,10 @@ class SplitBackfillTest {
 
         new DeliveryScheduler(
                         new DeliveryScheduler.Parts(
-                                groups, time, task -> time.schedule(task, 1), DeliveryObserver.NONE),
+                                groups,
+                                new BackgroundRunner(time),
+                                task -> time.schedule(task, 1),
+                                DeliveryObserver.NONE),
                         new DeliveryScheduler.Scope(groups::catalogue, of -> List.of(consumer), group -> true))
                 .start();
         time.pass(3_000);

@@ -32,6 +32,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -100,7 +101,12 @@ class ExportJobTest {
         stores = new DirectoryStores(directory, "backups");
         Catalogue catalogue = new Catalogue(1, new TreeMap<>(Map.of("orders", TABLE)));
         exporting = new ExportJob(
-                stores, MemoryScratch::new, () -> catalogue, job -> end, () -> MODEL.input("ExportTableToPointInTime"));
+                Pacer.NONE,
+                stores,
+                MemoryScratch::new,
+                () -> catalogue,
+                job -> end,
+                () -> MODEL.input("ExportTableToPointInTime"));
     }
 
     /** A part that is exported twice because of a leader change is identical both times. */

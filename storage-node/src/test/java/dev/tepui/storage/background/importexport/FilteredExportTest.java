@@ -36,6 +36,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.json.StructureJson;
@@ -295,6 +296,7 @@ class FilteredExportTest {
     private List<String> export(String filter, ExportLines.Format format, String viewOrNull) throws Exception {
         MemoryObjectStore bucket = new MemoryObjectStore();
         ExportJob exporting = new ExportJob(
+                Pacer.NONE,
                 new Stores(pool, bucket),
                 MemoryScratch::new,
                 () -> catalogue,

@@ -9,7 +9,8 @@ import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.confined.ConfinedStores;
 import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
-import dev.tepui.storage.background.job.JobRunner;
+import dev.tepui.storage.background.job.JobScheduler;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
@@ -56,12 +57,13 @@ class ImportJobTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final RealTime time = new RealTime();
+    private final BackgroundRunner runner = new BackgroundRunner(time);
 
     @TempDir
     private Path directory;
 
     private ObjectStores stores;
-    private JobRunner jobs;
+    private JobScheduler jobs;
 
     @BeforeEach
     void start() {
@@ -74,9 +76,9 @@ class ImportJobTest {
 
     private void startJobs(ObjectStores stores) {
         ImportJob importing = new ImportJob(new ImportJob.Parts(
-                pool, time, pool, stores, new ImportTableCreator(pool, pool, pool, "us-east-1"), () -> MODEL));
-        jobs = new JobRunner(
-                new JobRunner.Parts(pool, pool::current, group -> true, pool::nowMillis, time),
+                pool, runner, pool, stores, new ImportTableCreator(pool, pool, pool, "us-east-1"), () -> MODEL));
+        jobs = new JobScheduler(
+                new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, runner),
                 Map.of(Job.Import.class, importing));
         jobs.start();
     }
@@ -84,6 +86,7 @@ class ImportJobTest {
     @AfterEach
     void stop() {
         jobs.close();
+        runner.close();
         time.timer.shutdownNow();
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
@@ -31,8 +32,8 @@ class JobRetriesTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final VirtualTime time = new VirtualTime();
-    private final JobRunner.Parts parts =
-            new JobRunner.Parts(pool, pool::current, group -> true, pool::nowMillis, time);
+    private final JobScheduler.Parts parts =
+            new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, new BackgroundRunner(time));
 
     @TempDir
     private Path volumes;
@@ -118,8 +119,8 @@ class JobRetriesTest {
     private AtomicInteger runUntilFailed(RuntimeException failure) {
         AtomicInteger attempts = new AtomicInteger();
         FastTime fast = new FastTime();
-        JobRunner jobs = new JobRunner(
-                new JobRunner.Parts(pool, pool::current, group -> true, pool::nowMillis, fast),
+        JobScheduler jobs = new JobScheduler(
+                new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, new BackgroundRunner(fast)),
                 Map.of(Job.Import.class, (job, part) -> {
                     attempts.incrementAndGet();
                     throw failure;

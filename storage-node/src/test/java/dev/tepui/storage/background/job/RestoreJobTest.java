@@ -11,6 +11,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Job;
@@ -70,14 +71,16 @@ class RestoreJobTest {
     private final InMemoryPool pool = new InMemoryPool();
     private final MemoryObjectStore store = new MemoryObjectStore();
     private final RealTime time = new RealTime();
+    private final BackgroundRunner runner = new BackgroundRunner(time);
     private final Set<Integer> led = new ConcurrentSkipListSet<>(Set.of(Replica.CATALOGUE, 0, 1, 2, 3));
-    private final JobRunner jobs = new JobRunner(
-            new JobRunner.Parts(pool, pool::current, led::contains, pool::nowMillis, time),
-            Map.of(Job.Restore.class, new RestoreJob(pool, time, pool::current, stores(), MemoryScratch::new)));
+    private final JobScheduler jobs = new JobScheduler(
+            new JobScheduler.Parts(pool, pool::current, led::contains, pool::nowMillis, runner),
+            Map.of(Job.Restore.class, new RestoreJob(pool, runner, pool::current, stores(), MemoryScratch::new)));
 
     @AfterEach
     void stop() {
         jobs.close();
+        runner.close();
         time.timer.shutdownNow();
     }
 

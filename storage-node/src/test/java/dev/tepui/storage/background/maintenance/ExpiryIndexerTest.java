@@ -2,6 +2,7 @@ package dev.tepui.storage.background.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
@@ -42,7 +43,8 @@ class ExpiryIndexerTest {
 
     private final MachineGroups groups = new MachineGroups(1);
     private final VirtualTime time = new VirtualTime();
-    private final ExpiryIndexer indexing = new ExpiryIndexer(groups, groups::catalogue, group -> true, time);
+    private final ExpiryIndexer indexing =
+            new ExpiryIndexer(groups, groups::catalogue, group -> true, new BackgroundRunner(time));
 
     private Table declare() {
         Options options = new Options(false, null, null, List.of(), null, null, new TimeToLiveSpecification("t", true));
@@ -172,7 +174,7 @@ class ExpiryIndexerTest {
         ReadReply before = groups.read(0, state, true).toCompletableFuture().join();
         groups.split(0, 0x4000);
         Late late = new Late(groups, Map.of(state, before));
-        new ExpiryIndexer(late, groups::catalogue, group -> true, time).start();
+        new ExpiryIndexer(late, groups::catalogue, group -> true, new BackgroundRunner(time)).start();
 
         time.pass(1_000);
         assertThat(expired(table, 0) + expired(table, 1)).isEqualTo(ITEMS);

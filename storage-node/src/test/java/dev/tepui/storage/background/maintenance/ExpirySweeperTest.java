@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.operation.InMemoryPool;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -37,7 +38,7 @@ class ExpirySweeperTest {
                 pool::current,
                 group -> leads.test(group),
                 this::poolMillis,
-                time,
+                new BackgroundRunner(time),
                 Long.MAX_VALUE,
                 this::deleted));
         sweeping.start();

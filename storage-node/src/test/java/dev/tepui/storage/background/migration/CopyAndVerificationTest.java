@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceExport;
 import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.property.Seed;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class CopyAndVerificationTest {
     }
 
     private static Workers workers(SimulatedTables tables) {
-        return new Workers(tables, failure -> {});
+        return new Workers(new BackgroundRunner(tables), failure -> {});
     }
 
     private static void followUntil(SimulatedTables tables, BooleanSupplier isDone) {

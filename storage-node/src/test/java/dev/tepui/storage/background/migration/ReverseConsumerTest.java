@@ -9,6 +9,7 @@ import dev.tepui.storage.background.delivery.ChangeBatch;
 import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.background.delivery.NotDeliveredException;
 import dev.tepui.storage.background.migration.source.SourceException;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.ItemCodec;
@@ -31,7 +32,7 @@ class ReverseConsumerTest {
                     () -> tables,
                     () -> CompletableFuture.completedFuture("source-id"),
                     key -> CompletableFuture.completedFuture(tables.target.get(TestItems.id(key))),
-                    tables));
+                    new BackgroundRunner(tables)));
     private final AtomicBoolean leads = new AtomicBoolean(true);
     private final Leadership leadership = new AssumedLeadership(0, group -> leads.get());
 

@@ -4,6 +4,7 @@ import dev.tepui.storage.background.migration.source.SourceChange;
 import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.migration.source.StreamFollower;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.MigrationVersion;
@@ -52,7 +53,8 @@ final class SimulatedTables implements SourceTable, Scheduler {
 
     Transfer transfer(long unitsPerSecond, Runnable sourceCheck) {
         PagePermits permits = new PagePermits(0);
-        SourceReader reader = new SourceReader(this, this, permits, stream::nextSequence, unitsPerSecond);
+        SourceReader reader =
+                new SourceReader(this, new BackgroundRunner(this), permits, stream::nextSequence, unitsPerSecond);
         return new Transfer(reader, sourceCheck, new Target(), stream, TestItems.KEYS, permits, clock::incrementAndGet);
     }
 

@@ -9,6 +9,7 @@ import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.region.AntiEntropyQuery;
@@ -165,7 +166,7 @@ final class SharedPools {
             RegionConsumers sending = new RegionConsumers(new RegionConsumers.Parts(
                     pool, this, OptionalLong::empty, Runnable::run, new Random(1), RegionObserver.NONE));
             deliveries = new DeliveryScheduler(
-                    new DeliveryScheduler.Parts(pool, time, Runnable::run, DeliveryObserver.NONE),
+                    new DeliveryScheduler.Parts(pool, new BackgroundRunner(time), Runnable::run, DeliveryObserver.NONE),
                     new DeliveryScheduler.Scope(pool::current, sending::of, group -> true));
             deliveries.start();
             new RegionBacklogLimiter(

@@ -20,6 +20,7 @@ import dev.tepui.storage.model.index.Distance;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -121,7 +122,7 @@ class HnswCacheTest {
 
         void build(float[] query) {
             find(query);
-            vectors.buildGraphs();
+            vectors.buildGraphs(Pacer.NONE);
         }
 
         Read.SearchVectors search(float[] query) {

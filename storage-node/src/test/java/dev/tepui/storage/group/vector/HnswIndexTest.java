@@ -18,6 +18,7 @@ import dev.tepui.storage.model.index.Distance;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.task.Pacer;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -114,7 +115,7 @@ class HnswIndexTest {
     private long build(int searches) {
         Read.SearchVectors search = search(new float[DIMENSIONS], 1, sizeBelow(0));
         IntStream.range(0, searches).forEach(i -> found(search));
-        vectors.buildGraphs();
+        vectors.buildGraphs(Pacer.NONE);
         return vectors.inGraphs();
     }
 

@@ -16,10 +16,12 @@ import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.LocalVectors;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.insights.KeyCounters;
 import dev.tepui.storage.pool.placement.LocalReplicas;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionPeers;
+import dev.tepui.storage.simulation.VirtualTime;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import java.lang.reflect.Proxy;
@@ -46,6 +48,7 @@ final class IdleMember {
         List.of(
                         new NodeMetrics(sources()),
                         writePath(),
+                        new AdmissionMetrics(new Admission(new VirtualTime(), 2)),
                         new TableSizeMetrics(new TableSizeMetrics.Sources(
                                 () -> catalogue, new InMemoryPool(), group -> true, replicas)),
                         new TableLimitMetrics(() -> catalogue),

@@ -18,6 +18,9 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.table.IndexSchema;
+import dev.tepui.storage.pool.admission.Demand;
+import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
@@ -203,6 +206,23 @@ class RouterTest {
         routers.forEach(router -> assertThat(router.callsInFlight()).isZero());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldThrottleWhatTheLeaderDoesNotAdmit(int entry) {
+        world(1);
+        diskNeeded = true;
+        for (int key = 1; key <= 20; key++) {
+            Demand large = Demand.ofWrite(new ItemKey(1, key, null), 1_000_000, 0);
+            routers.get(1).admission().enter(key % 2 == 0 ? Gate.PROPOSALS : Gate.READERS, large);
+        }
+        Router router = routers.get(entry);
+        var calls = List.of(router.write(0, put("a")), router.read(0, READ, true));
+        time.pass(60_000);
+
+        calls.forEach(call -> assertThatThrownBy(() -> await(call)).hasMessageEndingWith("not admitted: timeout"));
+        assertThat(applied("a")).isZero();
+    }
+
     private static String kind(CompletableFuture<Reply> response) {
         try {
             assertThat(response.join()).isEqualTo(WRITTEN);
@@ -308,7 +328,8 @@ class RouterTest {
         searchers = waiting::add;
         diskNeeded = true;
         world(1);
-        Read search = new Read.SearchVectors(null, item(""), null, item(""), 1, null);
+        Read search = new Read.SearchVectors(
+                new IndexSchema(2, List.of(), List.of(), List.of(), null), item(""), null, item(""), 1, null);
 
         CompletableFuture<ReadReply> found =
                 routers.get(0).read(0, search, false).toCompletableFuture();

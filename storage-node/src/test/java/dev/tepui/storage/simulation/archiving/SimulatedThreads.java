@@ -2,6 +2,7 @@ package dev.tepui.storage.simulation.archiving;
 
 import dev.tepui.storage.background.archiving.ArchiveThreads;
 import dev.tepui.storage.simulation.VirtualTime;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -80,7 +81,13 @@ final class SimulatedThreads implements ArchiveThreads {
     }
 
     @Override
-    public void close() {
+    public void pace(long micros) {
+        CompletableFuture<Void> paid = new CompletableFuture<>();
+        time.schedule(() -> paid.complete(null), micros / 1_000);
+        await(paid);
+    }
+
+    void close() {
         closed = true;
     }
 }

@@ -7,6 +7,7 @@ import dev.tepui.storage.background.delivery.IndexConsumer;
 import dev.tepui.storage.background.maintenance.ChangeLogTrimmer;
 import dev.tepui.storage.background.maintenance.ExpiryIndexer;
 import dev.tepui.storage.background.maintenance.ExpirySweeper;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -91,13 +92,13 @@ final class IndexWorld {
                         new ChangeLogTrimmer.Parts(groups, this::catalogue, group -> true, time),
                         new ChangeLogTrimmer.Retention(time::nowMillis, 1_000, 300))
                 .start();
-        new ExpiryIndexer(groups, this::catalogue, group -> true, time).start();
+        new ExpiryIndexer(groups, this::catalogue, group -> true, new BackgroundRunner(time)).start();
         new ExpirySweeper(new ExpirySweeper.Parts(
                         groups,
                         this::catalogue,
                         group -> true,
                         () -> OptionalLong.of(time.nowMillis()),
-                        time,
+                        new BackgroundRunner(time),
                         Long.MAX_VALUE,
                         (table, items) -> expired += items))
                 .start();
@@ -106,7 +107,8 @@ final class IndexWorld {
     private DeliveryScheduler node(IntPredicate leads) {
         DeliveryObserver observer = observer();
         return new DeliveryScheduler(
-                new DeliveryScheduler.Parts(groups, time, task -> time.schedule(task, 0), observer),
+                new DeliveryScheduler.Parts(
+                        groups, new BackgroundRunner(time), task -> time.schedule(task, 0), observer),
                 new DeliveryScheduler.Scope(
                         this::catalogue,
                         table -> IndexConsumer.of(groups, observer, table, new KeyCounters(this::catalogue, () -> 0)),

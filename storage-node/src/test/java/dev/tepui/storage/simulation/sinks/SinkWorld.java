@@ -4,6 +4,7 @@ import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
 import dev.tepui.storage.background.maintenance.ChangeLogTrimmer;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.background.sink.SinkObserver;
 import dev.tepui.storage.group.consensus.Replica;
@@ -112,7 +113,8 @@ final class SinkWorld {
                 random,
                 sinkObserver()));
         return new DeliveryScheduler(
-                new DeliveryScheduler.Parts(groups, time, task -> time.schedule(task, 0), observer()),
+                new DeliveryScheduler.Parts(
+                        groups, new BackgroundRunner(time), task -> time.schedule(task, 0), observer()),
                 new DeliveryScheduler.Scope(this::catalogue, sinks::of, leads));
     }
 

@@ -9,6 +9,7 @@ import dev.tepui.storage.api.operation.MeteredReads;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.ReadOptions;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
@@ -94,7 +95,10 @@ public final class BatchGetItem implements Operation {
             for (int i = 0; i < wanted.size(); i++) {
                 reads.add(wanted.get(i).on(found.get(i)));
             }
+            int keys = reads.stream().mapToInt(read -> read.keys().size()).sum();
             return call.execute(
+                            TableDemand.ofGet(
+                                    found.getFirst(), reads.getFirst().keys().getFirst(), keys),
                             () -> reads.stream().map(TableRead::plan).toList(),
                             () -> Batch.run(calls(call, reads), BatchGetItem::room))
                     .thenApply(outcomes -> {

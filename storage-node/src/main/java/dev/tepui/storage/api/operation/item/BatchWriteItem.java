@@ -5,6 +5,7 @@ import dev.tepui.storage.api.operation.Capacity;
 import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
@@ -103,8 +104,12 @@ public final class BatchWriteItem implements Operation {
         boolean metrics = "SIZE".equals(request.string("ReturnItemCollectionMetrics"));
         return tables.withTables(call, names, found -> {
             List<Command.OfItem> commands = commands(wanted, found, capacity);
+            TableDemand demand = TableDemand.ofWrite(
+                    call, found.getFirst(), commands.getFirst().write().key(), commands.size());
             return call.execute(
-                            () -> plans(wanted, found, commands), () -> write(call, tables(wanted, found), commands))
+                            demand,
+                            () -> plans(wanted, found, commands),
+                            () -> write(call, tables(wanted, found), commands))
                     .thenApply(outcomes -> {
                         List<Part> parts = parts(wanted, found, outcomes);
                         parts.forEach(part -> part.count(call));

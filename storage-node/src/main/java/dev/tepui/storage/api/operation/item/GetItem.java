@@ -8,6 +8,7 @@ import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.ReadOptions;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
@@ -59,18 +60,19 @@ public final class GetItem implements Operation {
     /** Authorizes and reads one item, and charges the call for it. Completes with null if there is no such item. */
     public static CompletionStage<Bytes> read(
             Call call, Groups groups, TableAccess table, ItemKey key, ReadOptions options) {
-        return call.execute(() -> List.of(ItemPlan.ofReads(table, List.of(key), options)), () -> {
-            table.admission().beginRead(call, null, key.key());
-            return call.reads(groups)
-                    .read(groups.groupOf(key.hash()), new Read.GetItem(key), options.consistent())
-                    .thenApply(reply -> {
-                        Bytes item = item(reply);
-                        double units = options.units(item);
-                        call.recordRead(table, CapacityUnits.ofTable(units));
-                        table.admission().countAccess(null, key.key(), units);
-                        return item;
-                    });
-        });
+        return call.execute(
+                TableDemand.ofGet(table, key, 1), () -> List.of(ItemPlan.ofReads(table, List.of(key), options)), () -> {
+                    table.admission().beginRead(call, null, key.key());
+                    return call.reads(groups)
+                            .read(groups.groupOf(key.hash()), new Read.GetItem(key), options.consistent())
+                            .thenApply(reply -> {
+                                Bytes item = item(reply);
+                                double units = options.units(item);
+                                call.recordRead(table, CapacityUnits.ofTable(units));
+                                table.admission().countAccess(null, key.key(), units);
+                                return item;
+                            });
+                });
     }
 
     /** The item, or null. */

@@ -5,6 +5,7 @@ import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.ReturnValues;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
@@ -109,7 +110,9 @@ public record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conf
     public CompletionStage<Reply> write(
             Call call, TableAccess table, Command.OfItem command, ReturnValues returnValues) {
         return call.execute(
-                () -> List.of(ItemPlan.ofWrite(table, command, returnValues)), () -> submit(call, table, command));
+                TableDemand.ofWrite(call, table, command.write().key(), 1),
+                () -> List.of(ItemPlan.ofWrite(table, command, returnValues)),
+                () -> submit(call, table, command));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.PageRequest;
 import dev.tepui.storage.api.operation.Selection;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.api.operation.legacy.LegacyConditions;
 import dev.tepui.storage.model.command.Read;
@@ -62,21 +63,30 @@ public final class Query implements Operation {
             KeyCodec.Range range = range(index, condition, start, forward);
             filter.checkForQuery(index);
             wanted.selection().checkWithin(index);
-            return call.execute(() -> List.of(ItemPlan.ofPage(index, List.of(condition.partition()), wanted)), () -> {
-                Bytes counted = index.countedKey(condition.partition());
-                table.admission().beginRead(call, index.capacityOf(), counted);
-                // Without a sort key, a partition has at most one item, so nothing follows even at the limit.
-                return new PageReader(groups, call)
-                        .read(PageReader.PageSpec.of(
-                                wanted, index, range, forward ? Read.Direction.FORWARD : Read.Direction.BACKWARD))
-                        .thenApply(page -> {
-                            PageResponse response =
-                                    PageResponse.of(call, wanted, index, index.hasSingleItems() ? page.asLast() : page);
-                            table.admission()
-                                    .countAccess(index.capacityOf(), counted, response.units() + page.fetchedUnits());
-                            return response;
-                        });
-            });
+            return call.execute(
+                    TableDemand.ofPage(index, range),
+                    () -> List.of(ItemPlan.ofPage(index, List.of(condition.partition()), wanted)),
+                    () -> {
+                        Bytes counted = index.countedKey(condition.partition());
+                        table.admission().beginRead(call, index.capacityOf(), counted);
+                        // Without a sort key, a partition has at most one item, so nothing follows even at the limit.
+                        return new PageReader(groups, call)
+                                .read(PageReader.PageSpec.of(
+                                        wanted,
+                                        index,
+                                        range,
+                                        forward ? Read.Direction.FORWARD : Read.Direction.BACKWARD))
+                                .thenApply(page -> {
+                                    PageResponse response = PageResponse.of(
+                                            call, wanted, index, index.hasSingleItems() ? page.asLast() : page);
+                                    table.admission()
+                                            .countAccess(
+                                                    index.capacityOf(),
+                                                    counted,
+                                                    response.units() + page.fetchedUnits());
+                                    return response;
+                                });
+                    });
         });
     }
 

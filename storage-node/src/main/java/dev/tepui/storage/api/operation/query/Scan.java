@@ -8,6 +8,7 @@ import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.PageRequest;
 import dev.tepui.storage.api.operation.Selection;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.api.operation.legacy.LegacyConditions;
 import dev.tepui.storage.model.command.Read;
@@ -64,12 +65,13 @@ public final class Scan implements Operation {
             KeyCodec.Range range = range(index, segment, start);
             wanted.checkPaths(table);
             wanted.selection().checkWithin(index);
-            return call.execute(() -> List.of(ItemPlan.ofPage(index, List.of(), wanted)), () -> {
-                table.admission().beginRead(call, index.capacityOf(), null);
-                return new PageReader(groups, call)
-                        .read(PageReader.PageSpec.of(wanted, index, range, Read.Direction.FORWARD))
-                        .thenApply(page -> PageResponse.of(call, wanted, index, page));
-            });
+            return call.execute(
+                    TableDemand.ofPage(index, range), () -> List.of(ItemPlan.ofPage(index, List.of(), wanted)), () -> {
+                        table.admission().beginRead(call, index.capacityOf(), null);
+                        return new PageReader(groups, call)
+                                .read(PageReader.PageSpec.of(wanted, index, range, Read.Direction.FORWARD))
+                                .thenApply(page -> PageResponse.of(call, wanted, index, page));
+                    });
         });
     }
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.api.operation.ExpressionParameters;
 import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.SearchConditions;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.expression.Projection;
 import dev.tepui.storage.model.expression.ProjectionParser;
@@ -60,7 +61,9 @@ public final class SearchVectors implements Operation {
             VectorReader.SearchSpec search =
                     new VectorReader.SearchSpec(index, index.vector().floatsOf(wanted), topK, conditions.on(index));
             return call.execute(
-                    () -> List.of(ItemPlan.ofSearch(table, search.index(), search.scope(), projection)), () -> {
+                    TableDemand.ofSearch(table),
+                    () -> List.of(ItemPlan.ofSearch(table, search.index(), search.scope(), projection)),
+                    () -> {
                         table.admission().beginRead(call, null, null);
                         return new VectorReader(groups, call, search).read().thenApply(nearest -> {
                             SearchResponse response = new SearchResponse(index.vector(), nearest, projection, capacity);

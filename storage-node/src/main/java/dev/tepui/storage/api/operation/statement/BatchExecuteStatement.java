@@ -10,6 +10,7 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.ReadOptions;
 import dev.tepui.storage.api.operation.StatementText;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.api.operation.ThrottlingErrors;
 import dev.tepui.storage.api.operation.item.GetItem;
@@ -134,8 +135,14 @@ public final class BatchExecuteStatement implements Operation {
                     ItemKey key = statement instanceof Statement.Select select
                             ? wanted(table, select, part.request()).key()
                             : StatementWriter.key(table, statement);
+                    int items = call.statements().size();
+                    TableDemand demand = statement.isRead()
+                            ? TableDemand.ofGet(table, key, items)
+                            : TableDemand.ofWrite(call, table, key, items);
                     return call.execute(
-                            () -> plans(table, part), () -> CompletableFuture.completedFuture(Optional.of(key)));
+                            demand,
+                            () -> plans(table, part),
+                            () -> CompletableFuture.completedFuture(Optional.of(key)));
                 }),
                 error -> Optional.empty());
     }

@@ -9,6 +9,7 @@ import dev.tepui.storage.api.operation.PageRequest;
 import dev.tepui.storage.api.operation.Selection;
 import dev.tepui.storage.api.operation.StatementText;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.api.operation.item.GetItem;
 import dev.tepui.storage.api.operation.query.PageReader;
@@ -46,6 +47,9 @@ record SelectReader(TableLookup tables, Groups groups) {
      */
     record ParsedSelect(Long limit, boolean consistent, Capacity capacity, StatementToken start) {}
 
+    /** The ranges of an index that a plan reads. */
+    private record Ranges(IndexAccess index, KeyPlan plan, List<SelectRanges.Range> ranges) {}
+
     CompletionStage<SelectPage> read(Call call, Statement.Select select, ParsedSelect asked) {
         return tables.withTables(call, List.of(StatementText.tableOf(select)), found -> {
             TableAccess table = found.get(0);
@@ -66,15 +70,19 @@ record SelectReader(TableLookup tables, Groups groups) {
                 // As with Query and Scan, only a scan may filter on attributes that the index does not project.
                 request.filter().checkWithin(index);
             }
-            return call.execute(() -> List.of(ItemPlan.ofPage(index, partitions(plan), request)), () -> {
-                table.admission().beginRead(call, index.capacityOf(), firstKey(index, plan));
+            List<SelectRanges.Range> ranges = SelectRanges.of(index, plan);
+            return call.execute(
+                    TableDemand.ofPage(index, ranges.getFirst().positions()),
+                    () -> List.of(ItemPlan.ofPage(index, partitions(plan), request)),
+                    () -> {
+                        table.admission().beginRead(call, index.capacityOf(), firstKey(index, plan));
 
-                return found(call, index, plan, request, asked.start())
-                        .thenApply(read -> new SelectPage(
-                                select,
-                                PageResponse.of(call, request, index, read.page(), read.units()),
-                                read.range()));
-            });
+                        return found(call, new Ranges(index, plan, ranges), request, asked.start())
+                                .thenApply(read -> new SelectPage(
+                                        select,
+                                        PageResponse.of(call, request, index, read.page(), read.units()),
+                                        read.range()));
+                    });
         });
     }
 
@@ -112,8 +120,9 @@ record SelectReader(TableLookup tables, Groups groups) {
     }
 
     private CompletionStage<RangesReader.Found> found(
-            Call call, IndexAccess index, KeyPlan plan, PageRequest request, StatementToken start) {
-        List<SelectRanges.Range> ranges = SelectRanges.of(index, plan);
+            Call call, Ranges read, PageRequest request, StatementToken start) {
+        IndexAccess index = read.index();
+        KeyPlan plan = read.plan();
         Optional<Map<String, AttributeValue>> key =
                 index.kind() == IndexAccess.Kind.TABLE ? plan.wholeKey(index.keys()) : Optional.empty();
         if (key.isPresent() && start == null) {
@@ -124,7 +133,7 @@ record SelectReader(TableLookup tables, Groups groups) {
             });
         }
         Read.Direction direction = plan.order().itemsDown() ? Read.Direction.BACKWARD : Read.Direction.FORWARD;
-        RangesReader reader = new RangesReader(new PageReader(groups, call), request, index, ranges, direction);
+        RangesReader reader = new RangesReader(new PageReader(groups, call), request, index, read.ranges(), direction);
         return reader.read(start, plan.ranges() != null);
     }
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.MeteredReads;
 import dev.tepui.storage.api.operation.ReadOptions;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.api.operation.ThrottlingErrors;
 import dev.tepui.storage.model.command.ItemKey;
@@ -100,7 +101,10 @@ public record TransactReader(TableLookup tables, Groups groups, Transactions tra
                     .map(one -> found.get(names.indexOf(one.table())))
                     .toList();
             List<ItemKey> keys = keys(wanted, tablesOf);
-            return call.execute(() -> plans(wanted, tablesOf, keys), () -> read(call, wanted, tablesOf, keys));
+            return call.execute(
+                    TableDemand.ofGet(tablesOf.getFirst(), keys.getFirst(), keys.size()),
+                    () -> plans(wanted, tablesOf, keys),
+                    () -> read(call, wanted, tablesOf, keys));
         });
     }
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.MeteredReads;
 import dev.tepui.storage.api.operation.ReturnValues;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.TableDemand;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.api.operation.item.GetItem;
 import dev.tepui.storage.api.operation.item.TableWriteTotals;
@@ -78,8 +79,12 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
         List<String> resolved = names.stream().map(TableName::resolve).toList();
         return tables.withTables(call, resolved, found -> {
             List<ResolvedAction> placed = placed(actions, names, found);
+            ResolvedAction first = placed.getFirst();
             return call.execute(
-                    () -> placed.stream().map(ResolvedAction::plan).toList(), () -> submit(call, placed, wanted));
+                    TableDemand.ofWrite(
+                            call, first.table(), first.command().write().key(), placed.size()),
+                    () -> placed.stream().map(ResolvedAction::plan).toList(),
+                    () -> submit(call, placed, wanted));
         });
     }
 

@@ -20,7 +20,7 @@ final class KafkaDestination implements Destination {
     private final StreamSink sink;
     private final SinkTarget.Kafka target;
     private final TopicRecords records;
-    private final WriterThreads threads;
+    private final GroupWriters groups;
     private final TaskFailureLog bugs;
 
     KafkaDestination(
@@ -33,8 +33,8 @@ final class KafkaDestination implements Destination {
         this.sink = sink;
         this.target = (SinkTarget.Kafka) sink.endpoint().target();
         this.records = new TopicRecords(table, target, sink.selection().viewType(), parts.region());
-        this.threads = new WriterThreads("kafka-sink-" + sink.name(), () -> new FencedWriter(writers));
-        this.bugs = new TaskFailureLog("kafka-sink", () -> System.nanoTime() / 1_000_000);
+        this.groups = new GroupWriters(parts.runner(), "kafka-sink-" + sink.name(), () -> new FencedWriter(writers));
+        this.bugs = new TaskFailureLog("kafka-sink", parts.runner()::nowMillis);
     }
 
     @Override
@@ -67,7 +67,7 @@ final class KafkaDestination implements Destination {
     }
 
     private CompletionStage<SendOutcome> submit(Leadership leadership, Function<FencedWriter, SendOutcome> attempt) {
-        return threads.submit(leadership.group(), attempt).exceptionally(bug -> {
+        return groups.submit(leadership.group(), attempt).exceptionally(bug -> {
             bugs.log("table=" + table.name() + " sink=" + sink.name() + " group=" + leadership.group(), bug);
             return new SendOutcome.Waiting("the Kafka sink failed unexpectedly; see the log of the group's leader");
         });
@@ -104,6 +104,6 @@ final class KafkaDestination implements Destination {
 
     @Override
     public void close() {
-        threads.close();
+        groups.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.sink.kafka;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.destination.Destination;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.table.Table;
@@ -12,7 +13,8 @@ import java.util.function.LongSupplier;
  * @param region the region in records
  * @param epochMillis the current time
  */
-public record KafkaDestinations(ExternalCredentials credentials, String region, LongSupplier epochMillis)
+public record KafkaDestinations(
+        BackgroundRunner runner, ExternalCredentials credentials, String region, LongSupplier epochMillis)
         implements Destination.Factory {
     @Override
     public Destination open(Table table, TableSink sink) {

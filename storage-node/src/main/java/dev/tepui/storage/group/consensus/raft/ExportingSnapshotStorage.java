@@ -6,9 +6,11 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
+import dev.tepui.storage.task.Pacer;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** JRaft's local snapshot storage, except that snapshots for other replicas are exported on demand. */
 final class ExportingSnapshotStorage extends LocalSnapshotStorage {
@@ -18,21 +20,21 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
     private final Path exports;
     private final RaftOptions raftOptions;
     private final Endpoint endpoint;
-    private final Executor storageThreads;
+    private final Sources sources;
 
     ExportingSnapshotStorage(
             Path directory, Path exports, Endpoint endpoint, RaftOptions raftOptions, Sources sources) {
         super(directory.toString(), null, raftOptions);
         this.machine = sources.machine();
-        this.storageThreads = sources.storageThreads();
+        this.sources = sources;
         this.exports = exports;
         this.raftOptions = raftOptions;
         this.endpoint = endpoint;
         setServerAddr(endpoint);
     }
 
-    /** The state machine to export, and the threads that write the export. */
-    record Sources(JRaftStateMachine machine, Executor storageThreads) {}
+    /** The state machine to export, the threads that write the export, and the pacers of transfers. */
+    record Sources(JRaftStateMachine machine, Executor storageThreads, Supplier<Pacer> pacers) {}
 
     Endpoint endpoint() {
         return endpoint;
@@ -44,7 +46,7 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
 
     GroupExport export(SnapshotMeta meta) {
         Path directory = exports.resolve(machine.group() + "-" + EXPORTS.incrementAndGet());
-        return new GroupExport(machine, directory, raftOptions, meta, storageThreads);
+        return new GroupExport(sources, directory, raftOptions, meta);
     }
 
     @Override

@@ -11,12 +11,12 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.SnapshotFileReader;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +32,7 @@ final class GroupExport implements FileReader {
     private static final Logger LOG = LoggerFactory.getLogger(GroupExport.class);
 
     private final JRaftStateMachine machine;
+    private final Pacer pacer;
     private final Path directory;
     private final RaftOptions raftOptions;
     private final long readerId;
@@ -42,19 +43,15 @@ final class GroupExport implements FileReader {
     private boolean closed;
 
     /** Announces the export and starts to write it. {@code meta} is that of the leader's own snapshot. */
-    GroupExport(
-            JRaftStateMachine machine,
-            Path directory,
-            RaftOptions raftOptions,
-            SnapshotMeta meta,
-            Executor storageThreads) {
-        this.machine = machine;
+    GroupExport(ExportingSnapshotStorage.Sources sources, Path directory, RaftOptions raftOptions, SnapshotMeta meta) {
+        this.machine = sources.machine();
+        this.pacer = sources.pacers().get();
         this.directory = directory;
         this.raftOptions = raftOptions;
         machine.exports().incrementAndGet();
         readerId = FileService.getInstance().addReader(this);
         try {
-            storageThreads.execute(() -> run(meta));
+            sources.storageThreads().execute(() -> run(meta));
         } catch (RuntimeException | Error e) {
             // JRaft would keep the reader and its lock forever if the constructor threw.
             fail(e);
@@ -133,7 +130,10 @@ final class GroupExport implements FileReader {
         if (reader == null) {
             throw new RetryAgainException("the Raft snapshot is still being exported");
         }
-        return reader.readFile(buffer, file, offset, maxCount);
+        int read = reader.readFile(buffer, file, offset, maxCount);
+        // The follower requests one piece at a time.
+        pacer.paceBytes(buffer.getBuffer().position());
+        return read;
     }
 
     /** Withdraws the export. Its files are deleted once writing has ended. */

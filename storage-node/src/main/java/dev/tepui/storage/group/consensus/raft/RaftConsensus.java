@@ -11,6 +11,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.TaskMonitor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -73,6 +75,7 @@ public final class RaftConsensus implements Consensus {
     private final LogPurge purge;
     private final HeartbeatSender heartbeats;
     private final RaftRecovery recovery;
+    private volatile Supplier<Pacer> pacers = () -> Pacer.NONE;
     private boolean closed;
 
     /**
@@ -282,7 +285,7 @@ public final class RaftConsensus implements Consensus {
         }
         options.setFsm(replica.machine());
         ExportingSnapshotStorage.Sources sources =
-                new ExportingSnapshotStorage.Sources(replica.machine(), storageThreads);
+                new ExportingSnapshotStorage.Sources(replica.machine(), storageThreads, () -> pacers.get());
         PromptRpcClient.Peers peers = new PromptRpcClient.Peers(connector, replica.followers());
         options.setServiceFactory(new GroupServices(logs, store, peers, exports(), sources));
         options.setLogUri("shared");
@@ -340,6 +343,11 @@ public final class RaftConsensus implements Consensus {
     /** Purges the Raft log without waiting for its usual thresholds while the disk is almost full. */
     public void purgeEarlyWhile(BooleanSupplier diskIsLow) {
         purge.purgeEarlyWhile(diskIsLow);
+    }
+
+    /** Paces the transfer of each later Raft snapshot with a pacer from the supplier. */
+    public void paceSnapshots(Supplier<Pacer> snapshotPacers) {
+        pacers = snapshotPacers;
     }
 
     /** The health of the task that purges the Raft log. */

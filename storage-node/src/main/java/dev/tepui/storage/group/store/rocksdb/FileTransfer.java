@@ -9,6 +9,7 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.EnvOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -57,7 +57,7 @@ final class FileTransfer {
         this.values = values;
     }
 
-    List<String> export(RocksSnapshot view, List<Store.Range> ranges, Path target) {
+    List<String> export(RocksSnapshot view, List<Store.Range> ranges, Path target, Pacer pacer) {
         List<String> files = new ArrayList<>();
         DataKey key = keyFor(target, files);
         for (int i = 0; i < ranges.size(); i++) {
@@ -67,7 +67,7 @@ final class FileTransfer {
                 boolean more = cursor.next();
                 for (int n = 0; more; n++) {
                     String name = prefix + n + SUFFIX;
-                    more = writeFile(cursor, key, target.resolve(name));
+                    more = writeFile(cursor, key, target.resolve(name), pacer);
                     files.add(name);
                 }
             } catch (RocksDBException e) {
@@ -99,10 +99,10 @@ final class FileTransfer {
      *
      * @param copyKey null for plain values
      */
-    private static boolean writeFile(Cursor cursor, DataKey copyKey, Path file) throws RocksDBException {
+    private static boolean writeFile(Cursor cursor, DataKey copyKey, Path file, Pacer pacer) throws RocksDBException {
         try (NativeHandles handles = new NativeHandles()) {
             Options options = RocksTuning.exportedFile(handles);
-            SstFileWriter writer = handles.own(new SstFileWriter(handles.own(new EnvOptions()), options));
+            SstFileWriter writer = handles.own(new SstFileWriter(RocksTuning.exportedWrites(handles), options));
             writer.open(file.toString());
             long bytes = 0;
             boolean more = true;
@@ -111,6 +111,7 @@ final class FileTransfer {
                 byte[] value = cursor.value();
                 writer.put(key, copyKey == null ? value : copyKey.seal(key, value));
                 bytes += key.length + value.length;
+                pacer.paceBytes(key.length + value.length);
                 more = cursor.next();
             }
             writer.finish();
@@ -170,8 +171,8 @@ final class FileTransfer {
             reader.open(from.toString());
             ReadOptions reads = handles.own(new ReadOptions()).setFillCache(false);
             SstFileReaderIterator entries = handles.own(reader.newIterator(reads));
-            SstFileWriter writer =
-                    handles.own(new SstFileWriter(handles.own(new EnvOptions()), RocksTuning.exportedFile(handles)));
+            SstFileWriter writer = handles.own(
+                    new SstFileWriter(RocksTuning.exportedWrites(handles), RocksTuning.exportedFile(handles)));
             writer.open(to.toString());
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 byte[] key = entries.key();

@@ -2,12 +2,14 @@ package dev.tepui.storage.group.store.rocksdb;
 
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
+import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.group.store.WriteStalls;
+import dev.tepui.storage.task.Pacer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -24,6 +27,7 @@ import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Holder;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
@@ -55,6 +59,8 @@ public final class RocksStore implements Store {
     private final StatisticsCache statistics = new StatisticsCache();
     private final SpaceReclaimer reclaimer;
     private final Cache cache;
+    private final RateLimiter limiter = RocksTuning.limiter(handles);
+    private final Compactions compactions;
     private final RocksDB database;
     private final RocksView now;
     private final FileTransfer transfer;
@@ -63,6 +69,7 @@ public final class RocksStore implements Store {
     private final FlushOptions flushOptions;
     private final CompactRangeOptions encryptingCompaction;
     private final CompactRangeOptions reclaimingCompaction;
+    private volatile Supplier<Pacer> exportPacers = () -> Pacer.NONE;
 
     private RocksStore(DataDirectory directory, StoreLimits limits, StoredValues values) throws RocksDBException {
         this.directory = directory;
@@ -83,6 +90,7 @@ public final class RocksStore implements Store {
         this.now = new RocksView(
                 new RocksView.Source(database, families, values), open, handles.own(new ReadOptions()), null);
         this.transfer = new FileTransfer(database, families, directory, values);
+        this.compactions = new RocksCompactions(database, families.values(), limiter, gate, limits);
         this.reclaimer = new SpaceReclaimer(this, garbage, limits.fileBytes());
     }
 
@@ -124,7 +132,7 @@ public final class RocksStore implements Store {
     private RocksDB openDatabase(StoreLimits limits) throws RocksDBException {
         List<ColumnFamilyHandle> opened = new ArrayList<>();
         try {
-            DBOptions options = RocksTuning.database(limits, cache, handles);
+            DBOptions options = RocksTuning.database(limits, cache, limiter, handles);
             ColumnFamilyOptions familyOptions = RocksTuning.family(limits, cache, handles);
             ColumnFamilyOptions ofNewKeys = RocksTuning.familyOfNewKeys(limits, cache, handles);
             List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
@@ -250,7 +258,7 @@ public final class RocksStore implements Store {
     public List<String> exportRanges(Snapshot view, List<Range> ranges, Path target) {
         gate.enter();
         try {
-            return transfer.export((RocksSnapshot) view, ranges, target);
+            return transfer.export((RocksSnapshot) view, ranges, target, exportPacers.get());
         } finally {
             gate.leave();
         }
@@ -287,6 +295,16 @@ public final class RocksStore implements Store {
         } finally {
             gate.leave();
         }
+    }
+
+    /** Paces each later export with a pacer from the supplier. */
+    public void paceExports(Supplier<Pacer> pacers) {
+        exportPacers = pacers;
+    }
+
+    /** Returns the control of the store's flushes and compactions. */
+    public Compactions compactions() {
+        return compactions;
     }
 
     /** Reads the counters that RocksDB maintains even without statistics, so they add no cost to a write. */
@@ -397,6 +415,7 @@ public final class RocksStore implements Store {
     @Override
     public void close() {
         if (gate.tryEnter()) {
+            limiter.setBytesPerSecond(Compactions.UNLIMITED);
             encryptingCompaction.setCanceled(true);
             reclaimingCompaction.setCanceled(true);
             gate.leave();

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.store.rocksdb;
 
+import dev.tepui.storage.group.store.Compactions;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -8,10 +9,12 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.Env;
+import org.rocksdb.EnvOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.WriteBufferManager;
@@ -37,8 +40,13 @@ final class RocksTuning {
     private static final double HIGH_PRIORITY_SHARE = 0.3;
 
     private static final int CACHE_SHARD_BITS_DEFAULT = -1;
-    private static final long ARENA_BLOCK_BYTES = 256 * 1024;
+    static final long ARENA_BLOCK_BYTES = 256 * 1024;
     private static final long SYNC_STEP_BYTES = 1 << 20;
+    private static final long WRITE_STEP_BYTES = 128 << 10;
+    private static final long REFILL_MICROS = 10_000;
+
+    /** RocksDB's default. */
+    private static final long DELAYED_BYTES_PER_SECOND = 16 << 20;
 
     /** The share of a family's memtable; enough for 16 bits per key with 100-byte entries. */
     private static final double MEMORY_BLOOM_SHARE = 0.02;
@@ -61,7 +69,13 @@ final class RocksTuning {
         return handles.own(new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS_DEFAULT, false, HIGH_PRIORITY_SHARE));
     }
 
-    static DBOptions database(StoreLimits limits, Cache cache, NativeHandles handles) throws RocksDBException {
+    /** Initially unlimited. The short period keeps each burst of a limited compaction short. */
+    static RateLimiter limiter(NativeHandles handles) {
+        return handles.own(new RateLimiter(Compactions.UNLIMITED, REFILL_MICROS));
+    }
+
+    static DBOptions database(StoreLimits limits, Cache cache, RateLimiter limiter, NativeHandles handles)
+            throws RocksDBException {
         DBOptions options = handles.own(new DBOptions());
         options.setCreateIfMissing(true);
         options.setCreateMissingColumnFamilies(true);
@@ -78,6 +92,11 @@ final class RocksTuning {
         options.setAvoidUnnecessaryBlockingIO(true);
         // Writes back in small steps, so that the fsync at the end of a file does not stall the log's fsyncs.
         options.setBytesPerSync(SYNC_STEP_BYTES);
+        options.setRateLimiter(limiter);
+        // A compaction computes without a pause until it has filled this buffer.
+        options.setWritableFileMaxBufferSize(WRITE_STEP_BYTES);
+        // Otherwise RocksDB would derive it from the limiter's initial rate.
+        options.setDelayedWriteRate(DELAYED_BYTES_PER_SECOND);
         options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
         options.setKeepLogFileNum(2);
         options.setMaxLogFileSize(4L << 20);
@@ -106,8 +125,7 @@ final class RocksTuning {
         return handles.own(new ColumnFamilyOptions())
                 .setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setWriteBufferSize(
-                        Math.clamp(limits.writeBufferBytes() / 2, ARENA_BLOCK_BYTES, 2 * limits.fileBytes()))
+                .setWriteBufferSize(limits.memtableBytes())
                 .setTargetFileSizeBase(limits.fileBytes())
                 .setMaxBytesForLevelBase(BASE_LEVEL_FILES * limits.fileBytes())
                 .setMaxCompactionBytes(compactionMaxBytes(limits))
@@ -124,6 +142,11 @@ final class RocksTuning {
         return family(limits, cache, handles)
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(MEMORY_BLOOM_SHARE);
+    }
+
+    /** Writes an exported file back in small steps, like the store's own files. */
+    static EnvOptions exportedWrites(NativeHandles handles) {
+        return handles.own(new EnvOptions()).setBytesPerSync(SYNC_STEP_BYTES);
     }
 
     /** For files that are written to be ingested elsewhere: same blocks and filters, no cache. */

@@ -30,6 +30,11 @@ public record StoreLimits(long cacheBytes, long writeBufferBytes, long diskBytes
                 : Math.clamp(reserveBytes / FILES_PER_RESERVE, FILE_MIN_BYTES, FILE_MAX_BYTES);
     }
 
+    /** The size at which one family's memtable is flushed. */
+    long memtableBytes() {
+        return Math.clamp(writeBufferBytes / 2, RocksTuning.ARENA_BLOCK_BYTES, 2 * fileBytes());
+    }
+
     /** Checks the relation of the limits. */
     public StoreLimits {
         if (writeBufferBytes <= 0 || cacheBytes < writeBufferBytes) {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.background.delivery.Leadership;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.table.SinkTarget.Kafka;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
+import dev.tepui.storage.simulation.RealTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -42,8 +44,11 @@ class KafkaDestinationTest {
     private final Queue<Supplier<SendOutcome>> nextWrites = new ConcurrentLinkedQueue<>();
     private final Map<String, Map<String, String>> secrets = new ConcurrentHashMap<>(Map.of("login", Map.of()));
     private final FakeLeadership leader = new FakeLeadership();
-    private final KafkaDestination destination =
-            new KafkaDestination(new KafkaDestinations(secrets::get, "r", () -> 0), Orders.TABLE, SINK, settings -> {
+    private final KafkaDestination destination = new KafkaDestination(
+            new KafkaDestinations(new BackgroundRunner(new RealTime()), secrets::get, "r", () -> 0),
+            Orders.TABLE,
+            SINK,
+            settings -> {
                 opened.add(settings);
                 return new FakeWriter();
             });

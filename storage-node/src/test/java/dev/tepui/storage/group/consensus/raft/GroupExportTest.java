@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import com.google.protobuf.Message;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.task.Pacer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +93,11 @@ class GroupExportTest {
 
     private GroupExport export(Executor executor) {
         machine = new JRaftStateMachine(3, state, executor, null);
-        return new GroupExport(machine, directory.resolve("export"), new RaftOptions(), META, executor);
+        return new GroupExport(
+                new ExportingSnapshotStorage.Sources(machine, executor, () -> Pacer.NONE),
+                directory.resolve("export"),
+                new RaftOptions(),
+                META);
     }
 
     private void expectGone(GroupExport export) {

@@ -2,6 +2,8 @@ package dev.tepui.storage.background.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.runner.ItemLoader;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -12,7 +14,7 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.storage.simulation.RealTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /** Loads a table from a node that does not yet know of a group's split. */
-class TableLoaderTest {
+class NewTableTargetTest {
     private static final int ITEMS = 1_000;
     private static final Table TABLE = new Table(
             1,
@@ -53,12 +55,6 @@ class TableLoaderTest {
         }
 
         @Override
-        public CompletionStage<GroupLayout> layoutAfter(GroupLayout seen) {
-            known = after;
-            return CompletableFuture.completedFuture(known);
-        }
-
-        @Override
         public long appliedIndex(int group) {
             return 0;
         }
@@ -75,6 +71,7 @@ class TableLoaderTest {
                         load.items().forEach(item -> groupOfHash.put(item.hash(), group));
                         return new Reply.Done();
                     });
+            known = reply instanceof Reply.Moved ? after : known;
             return CompletableFuture.completedFuture(reply);
         }
 
@@ -86,12 +83,14 @@ class TableLoaderTest {
 
     @Test
     void shouldSendEveryItemToTheGroupThatOwnsIt() throws InterruptedException {
-        TableLoader loader = new TableLoader(groups, new VirtualTime(), TABLE);
+        ItemLoader<Command.LoadedItem> loader =
+                NewTableTarget.loader(groups, new BackgroundRunner(new RealTime()), TABLE);
 
         for (int i = 0; i < ITEMS; i++) {
-            loader.add(new KeyCodec.Key(i * 65, new Bytes(new byte[] {1})), new Bytes(new byte[1_000]));
+            loader.add(NewTableTarget.item(
+                    new KeyCodec.Key(i * 65, new Bytes(new byte[] {1})), new Bytes(new byte[1_000])));
         }
-        loader.finish();
+        loader.drain();
 
         assertThat(groupOfHash).hasSize(ITEMS);
         groupOfHash.forEach((hash, group) -> assertThat(group).isEqualTo(after.groupOf(hash)));

@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.job;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -8,7 +9,6 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.TaskFailureLog;
 import java.util.List;
@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
  * finishes jobs whose parts are all done and deletes old job records. After a leader change, two nodes may run the same
  * part.
  */
-public final class JobRunner {
+public final class JobScheduler {
     /**
-     * The runner's dependencies.
+     * The scheduler's dependencies.
      *
      * @param leads whether this node leads a group
      * @param nowMillis the time in epoch milliseconds
@@ -44,15 +44,13 @@ public final class JobRunner {
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
             LongSupplier nowMillis,
-            Scheduler scheduler) {}
+            BackgroundRunner runner) {}
 
-    private static final Logger LOG = LoggerFactory.getLogger(JobRunner.class);
+    private static final Logger LOG = LoggerFactory.getLogger(JobScheduler.class);
     private static final long PERIOD_MILLIS = 250;
 
     /** The limit for each {@link Lane}. A task uses tens of MiB and up to one CPU. */
     private static final int TASKS_MAX = 2;
-
-    private static final long END_MAX_MILLIS = 2_000;
 
     /** A unit of work for this node: a part, or the final step (part -1) after all parts are done. */
     private record Task(String job, int part) {
@@ -81,12 +79,15 @@ public final class JobRunner {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<Task, Running> running = new ConcurrentHashMap<>();
     private final Map<Task, Backoff> pauses = new ConcurrentHashMap<>();
+    private final Map<Task, String> waiting = new ConcurrentHashMap<>();
 
-    /** Creates the runner; {@link #start} starts it. Jobs of a kind that is missing from {@code works} are ignored. */
-    public JobRunner(Parts parts, Map<Class<? extends Job.Work>, JobWork> works) {
+    /**
+     * Creates the scheduler; {@link #start} starts it. Jobs of a kind that is missing from {@code works} are ignored.
+     */
+    public JobScheduler(Parts parts, Map<Class<? extends Job.Work>, JobWork> works) {
         this.parts = parts;
         this.works = Map.copyOf(works);
-        this.rounds = new PeriodicTask("jobs", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.rounds = new PeriodicTask("jobs", PERIOD_MILLIS, parts.runner(), this::round);
     }
 
     /** Starts polling for jobs. */
@@ -94,19 +95,10 @@ public final class JobRunner {
         rounds.start();
     }
 
-    /** Stops starting tasks, interrupts the running ones and waits briefly for them to end. */
+    /** Stops starting tasks. The runner stops those in progress. */
     public void close() {
         rounds.close();
         closed.countDown();
-        List<Thread> threads = running.values().stream().map(Running::thread).toList();
-        threads.forEach(Thread::interrupt);
-        try {
-            for (Thread thread : threads) {
-                thread.join(END_MAX_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private CompletionStage<Void> round() {
@@ -118,6 +110,7 @@ public final class JobRunner {
             }
         });
         pauses.keySet().retainAll(wanted);
+        waiting.keySet().retainAll(wanted);
         beginSome(catalogue, wanted);
         return parts.leads().test(Replica.CATALOGUE)
                 ? deleteExpiredJobs(catalogue)
@@ -142,16 +135,27 @@ public final class JobRunner {
         if (closed.getCount() == 0) {
             return;
         }
-        long now = parts.scheduler().nowMillis();
+        long now = parts.runner().nowMillis();
         for (Task task : wanted) {
             Job job = catalogue.jobs().get(task.job());
             Backoff pause = pauses.get(task);
-            if (!running.containsKey(task)
-                    && (pause == null || pause.untilMillis() <= now)
-                    && hasRoom(job, task)
-                    && isReady(job, task)) {
+            if (running.containsKey(task) || pause != null && pause.untilMillis() > now) {
+                continue;
+            }
+            if (!hasRoom(job, task)) {
+                reportWaiting(task, "this member is running the maximum number of parts");
+            } else if (!isReady(job, task)) {
+                reportWaiting(task, "its input is not complete yet");
+            } else {
+                waiting.remove(task);
                 begin(job, task);
             }
+        }
+    }
+
+    private void reportWaiting(Task task, String reason) {
+        if (!reason.equals(waiting.put(task, reason))) {
+            LOG.info("job is waiting job={} part={} reason={}", task.job(), task.part(), reason);
         }
     }
 
@@ -182,12 +186,8 @@ public final class JobRunner {
     }
 
     private void begin(Job job, Task task) {
-        Thread thread = Thread.ofPlatform()
-                .daemon()
-                .name("job-" + job.id() + "-" + task.part())
-                .unstarted(() -> run(job, task));
+        Thread thread = parts.runner().start("job-" + job.id() + "-" + task.part(), () -> run(job, task));
         running.put(task, new Running(thread, laneOf(job, task)));
-        thread.start();
     }
 
     private void run(Job job, Task task) {
@@ -206,15 +206,20 @@ public final class JobRunner {
                 backOff(job, task, failure);
             }
         } finally {
-            running.remove(task);
-            parts.scheduler().schedule(this::startQueuedTasks, 0);
+            end(task);
+            parts.runner().schedule(this::startQueuedTasks, 0);
         }
+    }
+
+    /** Synchronized, because a short task may end before {@link #begin} has recorded it. */
+    private synchronized void end(Task task) {
+        running.remove(task);
     }
 
     private void finish(Task task, Command outcome) throws InterruptedException {
         report(outcome);
         // Do not rerun the task before this node's catalogue shows the result.
-        pauses.put(task, new Backoff(0, 0, parts.scheduler().nowMillis() + RetryPolicy.PAUSE_MAX_MILLIS, 0));
+        pauses.put(task, new Backoff(0, 0, parts.runner().nowMillis() + RetryPolicy.PAUSE_MAX_MILLIS, 0));
     }
 
     /** Runs the task and returns the command that reports its outcome to the catalogue. */
@@ -245,7 +250,7 @@ public final class JobRunner {
             return new JobFailedException(Job.Failure.DAMAGED_ARCHIVE, failure.getMessage(), failure);
         }
         Backoff next = nextPause(task);
-        long failingMillis = parts.scheduler().nowMillis() - next.sinceMillis();
+        long failingMillis = parts.runner().nowMillis() - next.sinceMillis();
         return RetryPolicy.isExhausted(next.failures(), failingMillis, TaskFailureLog.isExpected(failure))
                 ? new JobFailedException(
                         "RetriesExhausted",
@@ -257,7 +262,7 @@ public final class JobRunner {
 
     /** The pause after one more failure of a task. Failures before the task's latest checkpoint do not count. */
     private Backoff nextPause(Task task) {
-        long now = parts.scheduler().nowMillis();
+        long now = parts.runner().nowMillis();
         Backoff last = pauses.get(task);
         Job job = parts.catalogue().get().jobs().get(task.job());
         long records = job == null ? 0 : job.checkpointedRecords(task.part());

@@ -1,4 +1,4 @@
-package dev.tepui.storage.background.job;
+package dev.tepui.storage.background.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,6 +51,6 @@ class LoadWindowTest {
         assertThatThrownBy(() -> window.acquire(1)).isInstanceOf(InterruptedException.class);
 
         window.release(400_000, 1);
-        window.awaitEmpty();
+        window.acquire(1);
     }
 }

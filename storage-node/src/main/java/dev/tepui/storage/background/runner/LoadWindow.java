@@ -1,4 +1,4 @@
-package dev.tepui.storage.background.job;
+package dev.tepui.storage.background.runner;
 
 /**
  * Limits the bytes that a bulk load has in flight, so that the load yields to replication. Heartbeats and client writes
@@ -42,17 +42,5 @@ public final class LoadWindow {
         windowBytes = Math.clamp(
                 windowBytes + (latencyMillis <= TARGET_LATENCY_MILLIS ? change : -change), MIN_BYTES, MAX_BYTES);
         notifyAll();
-    }
-
-    /** Whether no batch is in flight. */
-    public synchronized boolean isEmpty() {
-        return inFlightBytes == 0;
-    }
-
-    /** Waits until no batch is in flight. */
-    public synchronized void awaitEmpty() throws InterruptedException {
-        while (inFlightBytes > 0) {
-            wait();
-        }
     }
 }

@@ -1,0 +1,2 @@
+/** Runs background work within the member's budget, and loads items for it. */
+package dev.tepui.storage.background.runner;

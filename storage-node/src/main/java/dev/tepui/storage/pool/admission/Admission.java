@@ -1,0 +1,232 @@
+package dev.tepui.storage.pool.admission;
+
+import dev.tepui.storage.group.consensus.LatencyHistogram;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides which of a member's requests run now, which wait and which are rejected. Each {@link Gate} has a
+ * {@link Window} of work in flight and a {@link FairQueue} in front of it. The delay of light tables at any gate
+ * shrinks all windows in use, because the gates share CPUs and disks. The delay of any request shrinks the
+ * {@link BackgroundBudget}. Thread-safe and non-blocking. See docs/decisions/admission.md.
+ */
+public final class Admission {
+    /** A request waits at a gate for at most this long, which is half the timeout of a forwarded request. */
+    public static final long WAIT_MAX_MILLIS = 1_000;
+
+    static final long INTERVAL_MILLIS = 100;
+
+    private static final long WAIT_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MILLIS);
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);
+
+    /**
+     * The state of a gate, for metrics.
+     *
+     * @param limit the cost that may be in flight
+     * @param waits the time for which each request has waited
+     */
+    public record GateState(Gate gate, long limit, int waiting, LatencyHistogram waits) {}
+
+    private static final class State {
+        private final FairQueue queue = new FairQueue();
+        private final Window window;
+        private final Delays delays;
+        private final LatencyHistogram waits = new LatencyHistogram();
+
+        /** The tickets whose callers have not been notified yet. */
+        private final Deque<Ticket> decided = new ArrayDeque<>();
+
+        private boolean isNotifying;
+
+        State(Gate gate, int cpus) {
+            window = new Window(gate, cpus);
+            delays = new Delays(gate);
+        }
+    }
+
+    private final Timing timing;
+    private final BackgroundBudget budget;
+    private final Map<Gate, State> gates = new EnumMap<>(Gate.class);
+    private final TableUsage usage = new TableUsage();
+    private long intervalStartNanos;
+    private boolean hasTimer;
+    private long rejected;
+
+    /** Creates the admission of a member that has this many CPUs. */
+    public Admission(Timing timing, int cpus) {
+        this.timing = timing;
+        this.budget = new BackgroundBudget(timing, cpus);
+        this.intervalStartNanos = timing.nowNanos();
+        for (Gate gate : Gate.values()) {
+            gates.put(gate, new State(gate, cpus));
+        }
+    }
+
+    /** The share of this member that background work may use. */
+    public BackgroundBudget budget() {
+        return budget;
+    }
+
+    /**
+     * Completes with the request's ticket once it is admitted or rejected, usually at once. Otherwise it completes on
+     * the thread of another request or of the timer, where dependent stages must do little work. Never fails.
+     */
+    public CompletableFuture<Ticket> enter(Gate gate, Demand demand) {
+        long now = timing.nowNanos();
+        State state = gates.get(gate);
+        Ticket ticket = new Ticket(this, gate, demand, now);
+        boolean isAdmitted;
+        boolean needsTimer = false;
+        synchronized (this) {
+            advance(now);
+            usage.charge(ticket);
+            ticket.isLight &= !state.queue.hasRequestsOf(demand.table());
+            ticket.overtakes = ticket.isLight && state.window.hasRoomToOvertake();
+            isAdmitted = ticket.overtakes || state.queue.isEmpty() && state.window.hasRoom();
+            if (isAdmitted) {
+                admit(state, ticket, now);
+            } else {
+                state.queue.add(ticket, evicted -> reject(state, evicted, now));
+                needsTimer = !hasTimer;
+                hasTimer = true;
+            }
+        }
+        if (isAdmitted) {
+            ticket.decided.complete(ticket);
+        } else {
+            if (needsTimer) {
+                timing.schedule(this::onTimer, INTERVAL_MILLIS);
+            }
+            notifyCallers(state);
+        }
+        return ticket.decided;
+    }
+
+    void release(Ticket ticket, boolean isAbandoned) {
+        long now = timing.nowNanos();
+        State state = gates.get(ticket.gate);
+        synchronized (this) {
+            advance(now);
+            state.window.remove(ticket, now);
+            if (isAbandoned) {
+                state.queue.serveNewestFirst(ticket.demand.table(), now + WAIT_MAX_NANOS);
+            } else if (ticket.servedBytes >= 0) {
+                usage.correct(ticket);
+                if (showsDelay(ticket)) {
+                    state.delays.record(now - ticket.admittedNanos, ticket.isLight);
+                }
+            }
+            admitWaiting(state, now);
+            if (state.decided.isEmpty()) {
+                return;
+            }
+        }
+        notifyCallers(state);
+    }
+
+    /** Background work also reads ranges through the readers, and must not count as a client. */
+    private static boolean showsDelay(Ticket ticket) {
+        return ticket.cost <= Costs.SMALL && (ticket.gate != Gate.READERS || ticket.demand.kind() == Demand.Kind.GET);
+    }
+
+    /** Returns the number of requests that were rejected because this member lacked capacity. */
+    public synchronized long rejected() {
+        return rejected;
+    }
+
+    /** Returns the state of each gate. */
+    public synchronized List<GateState> states() {
+        List<GateState> states = new ArrayList<>();
+        gates.forEach((gate, state) ->
+                states.add(new GateState(gate, state.window.limit(), state.queue.size(), state.waits)));
+        return states;
+    }
+
+    private void onTimer() {
+        long now = timing.nowNanos();
+        boolean needsTimer;
+        synchronized (this) {
+            advance(now);
+            for (State state : gates.values()) {
+                admitWaiting(state, now);
+                state.queue.expire(now - WAIT_MAX_NANOS, expired -> reject(state, expired, now));
+            }
+            hasTimer = hasWaitingRequests();
+            needsTimer = hasTimer;
+        }
+        if (needsTimer) {
+            timing.schedule(this::onTimer, INTERVAL_MILLIS);
+        }
+        gates.values().forEach(this::notifyCallers);
+    }
+
+    private boolean hasWaitingRequests() {
+        return gates.values().stream().anyMatch(state -> !state.queue.isEmpty());
+    }
+
+    private void admitWaiting(State state, long now) {
+        while (!state.queue.isEmpty() && state.window.hasRoom()) {
+            Ticket ticket = state.queue.poll(now);
+            admit(state, ticket, now);
+            state.decided.add(ticket);
+        }
+    }
+
+    private void admit(State state, Ticket ticket, long now) {
+        ticket.admittedNanos = now;
+        state.window.add(ticket);
+        state.waits.record(Math.max(0, now - ticket.arrivedNanos));
+        if (ticket.gate != Gate.READERS) {
+            budget.recordRequest(now);
+        }
+    }
+
+    private void reject(State state, Ticket ticket, long now) {
+        rejected += ticket.rejection.showsLackOfCapacity() ? 1 : 0;
+        state.waits.record(Math.max(0, now - ticket.arrivedNanos));
+        state.decided.add(ticket);
+    }
+
+    /** Ends the interval if it is over. No timer does this, so an idle member does nothing. */
+    private void advance(long now) {
+        long elapsed = (now - intervalStartNanos) / INTERVAL_NANOS;
+        if (elapsed <= 0) {
+            return;
+        }
+        intervalStartNanos += elapsed * INTERVAL_NANOS;
+        boolean wasCalm = !budget.wasBusy() && gates.values().stream().noneMatch(state -> state.window.wasBusy());
+        Delays.Summary delays = Delays.Summary.NONE;
+        for (State state : gates.values()) {
+            delays = delays.and(state.delays.advance(wasCalm));
+        }
+        for (State state : gates.values()) {
+            state.window.advance(elapsed, delays.lightDelay());
+        }
+        usage.advance(elapsed);
+        budget.advance(elapsed, delays, hasWaitingRequests());
+    }
+
+    /** Runs outside the lock, and in one thread at a time, because a caller may release its ticket at once. */
+    private void notifyCallers(State state) {
+        Ticket ticket = nextDecided(state, false);
+        while (ticket != null) {
+            ticket.decided.complete(ticket);
+            ticket = nextDecided(state, true);
+        }
+    }
+
+    private synchronized Ticket nextDecided(State state, boolean isNotifier) {
+        if (state.isNotifying && !isNotifier) {
+            return null;
+        }
+        Ticket ticket = state.decided.poll();
+        state.isNotifying = ticket != null;
+        return ticket;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.tepui.storage.pool.admission;
+
+import dev.tepui.storage.task.Pacer;
+import dev.tepui.storage.task.Stages;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The share of a member that all background work together may use, in CPUs. It is unlimited while the member has no
+ * client requests. Otherwise it halves while they are delayed, grows while they are not, and has a floor. Work pays for
+ * each small step, see {@link Costs}, and waits until the budget has covered it. Thread-safe.
+ */
+public final class BackgroundBudget {
+    static final double FLOOR_CPUS = 0.1;
+    static final long IDLE_MILLIS = 2_000;
+
+    private static final double GROWTH = 1.1;
+
+    /** The budget shrinks if more than one in this many requests is late. */
+    private static final int LATE_ONE_IN = 20;
+
+    /** Short work, such as a step on a small table, does not wait. */
+    private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** Bounds the effect of a step that was larger than intended. */
+    private static final long DEBT_MAX_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long PACED_STEP_MICROS = 1_000;
+    private static final int SMALL_STEP_BYTES = 32 << 10;
+    private static final int LARGE_STEP_BYTES = 1 << 20;
+
+    /** A snapshot gets one more share for each such period, because its group lacks a replica meanwhile. */
+    private static final double SNAPSHOT_SHARE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /**
+     * The totals of one kind of work, for metrics.
+     *
+     * @param micros the cost of its steps
+     * @param waitedMillis how long it has waited for the budget
+     */
+    public record Totals(long micros, long waitedMillis) {}
+
+    private final Timing timing;
+    private final double ceilingCpus;
+    private final Map<Work, Totals> totals = new EnumMap<>(Work.class);
+    private volatile long requestNanos;
+    private double cpus;
+    private long paidUntilNanos;
+    private boolean wasUsed;
+
+    /** Creates the budget of a member that has this many CPUs. */
+    public BackgroundBudget(Timing timing, int memberCpus) {
+        this.timing = timing;
+        ceilingCpus = memberCpus / 2.0;
+        cpus = ceilingCpus;
+        paidUntilNanos = timing.nowNanos();
+        requestNanos = paidUntilNanos - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+        for (Work work : Work.values()) {
+            totals.put(work, new Totals(0, 0));
+        }
+    }
+
+    /** Whether clients have used this member recently. */
+    public boolean isLimited() {
+        return timing.nowNanos() - requestNanos < TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+    }
+
+    /** Returns the current budget, which is infinite on an idle member. */
+    public synchronized double cpus() {
+        return isLimited() ? cpus : Double.POSITIVE_INFINITY;
+    }
+
+    /** Returns the size of a step. It is small beside clients, because their writes wait behind it in the Raft log. */
+    public int stepBytes() {
+        return isLimited() ? SMALL_STEP_BYTES : LARGE_STEP_BYTES;
+    }
+
+    /** Pays for a step, and completes when the next may begin: at once, or later on the timer's thread. */
+    public CompletableFuture<Void> spend(Work work, long micros) {
+        return after(charge(work, micros, 1));
+    }
+
+    /**
+     * Pays for a step, and returns the milliseconds until the next may begin.
+     *
+     * @param urgency divides the price, for work that has fallen behind; at least 1
+     */
+    public synchronized long charge(Work work, long micros, double urgency) {
+        long now = timing.nowNanos();
+        long waitMillis = 0;
+        if (isLimited() && work != Work.MIGRATION_STREAM) {
+            long price = (long) (TimeUnit.MICROSECONDS.toNanos(micros) / cpus / urgency);
+            long debt = Math.min(Math.max(paidUntilNanos - now, -BURST_NANOS) + price, DEBT_MAX_NANOS);
+            paidUntilNanos = now + debt;
+            waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
+            wasUsed |= micros > 0;
+        }
+        Totals before = totals.get(work);
+        totals.put(work, new Totals(before.micros() + micros, before.waitedMillis() + waitMillis));
+        return waitMillis;
+    }
+
+    /** Returns a pacer for one task that has its own thread. */
+    public Pacer pacer(Work work) {
+        long startNanos = timing.nowNanos();
+        AtomicLong unpaid = new AtomicLong();
+        return micros -> {
+            if (unpaid.addAndGet(micros) >= PACED_STEP_MICROS) {
+                double urgency =
+                        work == Work.SNAPSHOT ? 2 + (timing.nowNanos() - startNanos) / SNAPSHOT_SHARE_NANOS : 1;
+                block(charge(work, unpaid.getAndSet(0), urgency));
+            }
+        };
+    }
+
+    /** Returns the totals of each kind of work. */
+    public synchronized Map<Work, Totals> totals() {
+        return new EnumMap<>(totals);
+    }
+
+    private CompletableFuture<Void> after(long millis) {
+        if (millis == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> elapsed = new CompletableFuture<>();
+        timing.schedule(() -> elapsed.complete(null), millis);
+        return elapsed;
+    }
+
+    private void block(long millis) {
+        if (millis > 0) {
+            try {
+                // The timer drops its tasks during a shutdown, which waits for a snapshot's export.
+                Stages.await(after(millis).completeOnTimeout(null, 2 * millis, TimeUnit.MILLISECONDS));
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    void recordRequest(long nowNanos) {
+        requestNanos = nowNanos;
+    }
+
+    /** Whether work has used more than the floor in this interval. */
+    synchronized boolean wasBusy() {
+        return wasUsed && cpus > FLOOR_CPUS;
+    }
+
+    /** Ends some intervals and adapts the budget. */
+    synchronized void advance(long elapsed, Delays.Summary delays, boolean hasWaitingRequests) {
+        boolean isLate = hasWaitingRequests || LATE_ONE_IN * delays.late() > delays.requests();
+        cpus = Math.clamp(isLate ? cpus / 2 : cpus * Math.pow(GROWTH, elapsed), FLOOR_CPUS, ceilingCpus);
+        wasUsed = false;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.tepui.storage.pool.admission;
+
+import dev.tepui.storage.model.command.ItemKey;
+import dev.tepui.storage.model.item.Bytes;
+import java.nio.ByteBuffer;
+
+/**
+ * What a request needs from a member.
+ *
+ * @param table the number of the table or index that is charged
+ * @param key the hash of the first partition key; negative for the kinds that have none
+ * @param cost the estimated cost, see {@link Costs}
+ * @param bytes the size of the request
+ * @param provisioned whether the table is within its provisioned capacity
+ */
+public record Demand(Kind kind, int table, int key, long cost, int bytes, boolean provisioned) {
+    /** The kinds of request. */
+    public enum Kind {
+        /** Writes items. */
+        WRITE(0),
+        /** Reads items by key. */
+        GET(0),
+        /** Reads a range of one partition. */
+        QUERY(100),
+        /** Reads a range of partitions. */
+        SCAN(4_000),
+        /** Reads the change log. */
+        CHANGES(500),
+        /** Searches vectors. */
+        SEARCH(3_000);
+
+        private final long firstEstimate;
+
+        Kind(long firstEstimate) {
+            this.firstEstimate = firstEstimate;
+        }
+
+        /** Whether the cost is known only afterwards, and is estimated from the table's earlier requests. */
+        boolean isOpenEnded() {
+            return this == QUERY || this == SCAN || this == CHANGES;
+        }
+    }
+
+    /** The demand of a write. */
+    public static Demand ofWrite(ItemKey first, int items, int bytes) {
+        return new Demand(Kind.WRITE, first.table(), first.hash(), Costs.ofWrite(items, bytes), bytes, false);
+    }
+
+    /** The demand of reads by key. */
+    public static Demand ofGet(ItemKey first, int items) {
+        return new Demand(Kind.GET, first.table(), first.hash(), Costs.ofRead(items, 0), 0, false);
+    }
+
+    /** The demand of a read between two positions, each of which begins with a hash. The end may be null. */
+    public static Demand ofRange(int table, Bytes from, Bytes to) {
+        int hash = hashOf(from);
+        return hash >= 0 && hash == hashOf(to)
+                ? new Demand(Kind.QUERY, table, hash, Kind.QUERY.firstEstimate, 0, false)
+                : of(Kind.SCAN, table);
+    }
+
+    private static int hashOf(Bytes positionOrNull) {
+        return positionOrNull == null || positionOrNull.array().length < Short.BYTES
+                ? -1
+                : Short.toUnsignedInt(ByteBuffer.wrap(positionOrNull.array()).getShort());
+    }
+
+    /** The demand of a read without a partition key. All of one kind take turns with the table's keys as one key. */
+    public static Demand of(Kind kind, int table) {
+        return new Demand(kind, table, -kind.ordinal(), kind.firstEstimate, 0, false);
+    }
+
+    /** Returns a copy with the given priority. */
+    public Demand withProvisioned(boolean isProvisioned) {
+        return isProvisioned == provisioned ? this : new Demand(kind, table, key, cost, bytes, isProvisioned);
+    }
+}

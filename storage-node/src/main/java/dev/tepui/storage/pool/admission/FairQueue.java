@@ -1,0 +1,156 @@
+package dev.tepui.storage.pool.admission;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+
+/**
+ * The requests that wait at one gate. Tables take turns by cost (deficit round robin), and the partition keys of a
+ * table take turns by request. Not thread-safe.
+ */
+final class FairQueue {
+    static final long HEAP_MAX_BYTES = 32L << 20;
+
+    /** A provisioned table gets this many times the share of another, which therefore never starves. */
+    static final int PROVISIONED_WEIGHT = 16;
+
+    private static final long QUANTUM = 200;
+    private static final int HOT_KEY_REQUESTS_MIN = 8;
+
+    /** The requests of one table. */
+    private static final class TableQueue {
+        /** In the order of their turns. */
+        private final SequencedMap<Integer, Deque<Ticket>> keys = new LinkedHashMap<>();
+
+        private int size;
+        private long heapBytes;
+        private long credit;
+        private int weight;
+        private boolean servesNewest;
+        private long newestUntilNanos;
+    }
+
+    /** A table stays until no request waits, so that it cannot escape a debt by having one request at a time. */
+    private final Map<Integer, TableQueue> tables = new HashMap<>();
+
+    /** The tables that have requests. */
+    private final Deque<TableQueue> turns = new ArrayDeque<>();
+
+    private long heapBytes;
+
+    boolean isEmpty() {
+        return turns.isEmpty();
+    }
+
+    boolean hasRequestsOf(int table) {
+        TableQueue queue = isEmpty() ? null : tables.get(table);
+        return queue != null && queue.size > 0;
+    }
+
+    int size() {
+        return turns.stream().mapToInt(queue -> queue.size).sum();
+    }
+
+    /** Adds a request, and rejects requests of the table with the most while they hold too much memory. */
+    void add(Ticket ticket, Consumer<Ticket> rejected) {
+        TableQueue queue = tables.computeIfAbsent(ticket.demand.table(), table -> new TableQueue());
+        if (queue.size == 0) {
+            turns.addLast(queue);
+        }
+        queue.weight = ticket.demand.provisioned() ? PROVISIONED_WEIGHT : 1;
+        queue.keys
+                .computeIfAbsent(ticket.demand.key(), key -> new ArrayDeque<>(2))
+                .addLast(ticket);
+        count(queue, ticket, 1);
+        while (heapBytes > HEAP_MAX_BYTES) {
+            TableQueue largest = Collections.max(turns, Comparator.comparingLong(table -> table.heapBytes));
+            Deque<Ticket> longest =
+                    Collections.max(largest.keys.reversed().values(), Comparator.comparingInt(Deque::size));
+            Rejection cause = cause(largest, longest, Rejection.MEMORY);
+            rejected.accept(reject(largest, longest.removeLast(), cause));
+        }
+    }
+
+    /** Removes the request whose turn it is. The queue must not be empty. */
+    Ticket poll(long nowNanos) {
+        TableQueue queue = turns.getFirst();
+        while (queue.credit <= 0) {
+            queue.credit += QUANTUM * queue.weight;
+            turns.addLast(turns.removeFirst());
+            queue = turns.getFirst();
+        }
+        queue.servesNewest &= nowNanos - queue.newestUntilNanos < 0;
+        SequencedMap<Integer, Deque<Ticket>> order = queue.servesNewest ? queue.keys.reversed() : queue.keys;
+        Map.Entry<Integer, Deque<Ticket>> key = order.firstEntry();
+        Ticket ticket = queue.servesNewest
+                ? key.getValue().removeLast()
+                : key.getValue().removeFirst();
+        order.putLast(key.getKey(), key.getValue());
+        queue.credit -= ticket.cost;
+        onRemoved(queue, ticket);
+        return ticket;
+    }
+
+    /**
+     * Serves a table's newest requests first for a while. Its clients do not wait as long as the queue is, so the
+     * oldest requests would time out before their response.
+     */
+    void serveNewestFirst(int table, long untilNanos) {
+        TableQueue queue = tables.get(table);
+        if (queue != null) {
+            queue.servesNewest = true;
+            queue.newestUntilNanos = untilNanos;
+        }
+    }
+
+    /** Rejects the requests that arrived before a time. */
+    void expire(long beforeNanos, Consumer<Ticket> rejected) {
+        for (TableQueue queue : List.copyOf(turns)) {
+            for (Deque<Ticket> key : List.copyOf(queue.keys.values())) {
+                Rejection cause = cause(queue, key, Rejection.TIMEOUT);
+                while (!key.isEmpty() && key.getFirst().arrivedNanos - beforeNanos <= 0) {
+                    rejected.accept(reject(queue, key.removeFirst(), cause));
+                }
+            }
+        }
+    }
+
+    private static Rejection cause(TableQueue queue, Deque<Ticket> key, Rejection otherwise) {
+        boolean isHot = key.size() >= HOT_KEY_REQUESTS_MIN
+                && 2 * key.size() > queue.size
+                && key.getFirst().demand.key() >= 0;
+        return isHot ? Rejection.HOT_KEY : otherwise;
+    }
+
+    private Ticket reject(TableQueue queue, Ticket ticket, Rejection cause) {
+        ticket.rejection = cause;
+        onRemoved(queue, ticket);
+        return ticket;
+    }
+
+    private void onRemoved(TableQueue queue, Ticket ticket) {
+        count(queue, ticket, -1);
+        if (queue.keys.get(ticket.demand.key()).isEmpty()) {
+            queue.keys.remove(ticket.demand.key());
+        }
+        if (queue.size == 0) {
+            turns.remove(queue);
+        }
+        if (turns.isEmpty()) {
+            tables.clear();
+        }
+    }
+
+    private void count(TableQueue queue, Ticket ticket, int sign) {
+        queue.size += sign;
+        queue.heapBytes += (long) sign * ticket.heapBytes();
+        heapBytes += (long) sign * ticket.heapBytes();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.tepui.storage.pool.admission;
+
+import java.util.Locale;
+
+/**
+ * A place where requests wait for admission, in front of a queue that cannot reorder them. A request passes one of the
+ * first two gates on the member that receives it, and then others on the members that execute it. It never passes them
+ * in the opposite order, so members cannot wait for each other.
+ */
+public enum Gate {
+    /** In front of the event loops, for a client's read. */
+    READS(500, 100, 1),
+    /**
+     * In front of the event loops, for a client's write. Its high floor lets writes wait here and not at the leader.
+     */
+    WRITES(9_000, 100, 3),
+    /** In front of the threads that read from the disk and search vectors. */
+    READERS(500, 50, 1),
+    /** In front of the Raft logs that this member leads. */
+    PROPOSALS(1_500, 50, 3);
+
+    /** Keeps the proposals of clients below a group's limit, even with those of light tables. */
+    private static final long WRITES_MAX = 30_000;
+
+    private static final long READS_MAX_PER_CPU = 15_000;
+
+    private final long floor;
+    private final long latencyMaxNanos;
+    private final long slackNanos;
+
+    Gate(long floor, long latencyMaxMillis, long slackMillis) {
+        this.floor = floor;
+        this.latencyMaxNanos = latencyMaxMillis * 1_000_000;
+        this.slackNanos = slackMillis * 1_000_000;
+    }
+
+    /** The value of the metric label {@code gate}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The cost that may always be in flight, because a slow disk or a cold JVM looks like overload. */
+    long floor() {
+        return floor;
+    }
+
+    long ceiling(int cpus) {
+        return this == READS || this == READERS ? READS_MAX_PER_CPU * cpus : WRITES_MAX;
+    }
+
+    /** The mean latency behind the gate above which it admits less, even if it delays no other table. */
+    long latencyMaxNanos() {
+        return latencyMaxNanos;
+    }
+
+    /** The delay that is negligible, however fast the member usually is. */
+    long slackNanos() {
+        return slackNanos;
+    }
+}

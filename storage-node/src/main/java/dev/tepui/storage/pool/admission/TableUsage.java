@@ -1,0 +1,60 @@
+package dev.tepui.storage.pool.admission;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** How much each table has recently asked of this member, and what its open-ended reads cost. Not thread-safe. */
+final class TableUsage {
+    /** A table is light if another one asks for this many times as much. */
+    private static final int LIGHT_FACTOR = 4;
+
+    /** The share of the usage that remains after an interval. */
+    private static final double DECAY = 0.9;
+
+    /** The weight of the latest request in an estimate. */
+    private static final double CORRECTION = 0.25;
+
+    private static final class Usage {
+        private double cost;
+
+        /** By kind; 0 until a request has ended. */
+        private final long[] estimates = new long[Demand.Kind.values().length];
+    }
+
+    private final Map<Integer, Usage> tables = new HashMap<>();
+    private double heaviest;
+
+    /** Charges a request that has arrived. Sets its cost, and whether its table is light. */
+    void charge(Ticket ticket) {
+        Demand demand = ticket.demand;
+        Usage usage = tables.computeIfAbsent(demand.table(), table -> new Usage());
+        long estimate = usage.estimates[demand.kind().ordinal()];
+        ticket.cost = estimate == 0 ? demand.cost() : estimate;
+        usage.cost += ticket.cost;
+        heaviest = Math.max(heaviest, usage.cost);
+        ticket.isLight = LIGHT_FACTOR * usage.cost <= heaviest;
+    }
+
+    /** Corrects the charge and the estimate with what a successful request has read. */
+    void correct(Ticket ticket) {
+        Usage usage = ticket.demand.kind().isOpenEnded() ? tables.get(ticket.demand.table()) : null;
+        if (usage != null) {
+            long cost = Costs.ofRead(1, ticket.servedBytes);
+            int kind = ticket.demand.kind().ordinal();
+            long known = usage.estimates[kind];
+            usage.estimates[kind] = known == 0 ? cost : Math.round(known + CORRECTION * (cost - known));
+            usage.cost = Math.max(1, usage.cost + cost - ticket.cost);
+        }
+    }
+
+    /** Ends some intervals, and forgets the tables that have been unused for several seconds. */
+    void advance(long elapsed) {
+        double decay = Math.pow(DECAY, elapsed);
+        heaviest = 0;
+        for (Usage usage : tables.values()) {
+            usage.cost *= decay;
+            heaviest = Math.max(heaviest, usage.cost);
+        }
+        tables.values().removeIf(usage -> usage.cost < 1);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.tepui.storage.pool.admission;
+
+import java.util.Locale;
+
+/** The kinds of background work that share the {@link BackgroundBudget}. */
+public enum Work {
+    /** Records existing items for a new index, region or sink. */
+    BACKFILL,
+    /** Loads items from a backup or from files. */
+    LOAD,
+    /** Writes the records of a bulk put. */
+    BULK_PUT,
+    /** Copies a table in a live migration. */
+    MIGRATION,
+    /** Applies the source's changes in a live migration. It never waits, because it stands in for clients. */
+    MIGRATION_STREAM,
+    /** Writes a table to files. */
+    EXPORT,
+    /** Writes a full copy of a table to the object store. */
+    ARCHIVE,
+    /** Compares a global table with other regions. */
+    ANTI_ENTROPY,
+    /** Indexes and deletes expired items. */
+    EXPIRY,
+    /** Builds an HNSW index. */
+    HNSW,
+    /** Exports and sends a Raft snapshot. */
+    SNAPSHOT,
+    /** Flushes and compacts the store. */
+    COMPACTION;
+
+    /** The value of the metric label {@code work}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

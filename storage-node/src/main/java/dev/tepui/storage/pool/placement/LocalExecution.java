@@ -1,0 +1,128 @@
+package dev.tepui.storage.pool.placement;
+
+import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.Read;
+import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.pool.admission.Costs;
+import dev.tepui.storage.pool.admission.Demand;
+import dev.tepui.storage.pool.admission.Gate;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Executes reads and proposals on this member's replicas, for its own router and for those of other members. What
+ * clients can cause passes the {@link Admission} first, and fails with {@link Groups.OverloadedException} if it is
+ * rejected. Everything else, such as the end of a prepared transaction, never waits behind clients.
+ */
+final class LocalExecution {
+    private final Router.Parts parts;
+    private final Admission admission;
+
+    LocalExecution(Router.Parts parts, Admission admission) {
+        this.parts = parts;
+        this.admission = admission;
+    }
+
+    /** Proposes an encoded request, which contains the command. */
+    CompletionStage<Replica.Outcome> propose(Replica leader, Command command, byte[] request) {
+        Demand demand = demandOf(command, request.length);
+        if (demand == null) {
+            return leader.propose(request);
+        }
+        return admitted(
+                Gate.PROPOSALS,
+                demand,
+                () -> leader.propose(request),
+                outcome -> outcome instanceof Replica.Applied ? 0 : -1);
+    }
+
+    /** Reads the local state: inline if the data is in memory, otherwise on a worker. */
+    CompletionStage<ReadReply> read(int group, Read read) {
+        try {
+            ReadReply reply = read instanceof Read.GetItem get ? parts.local().readFromMemory(group, get) : null;
+            if (reply != null) {
+                return CompletableFuture.completedFuture(reply);
+            }
+        } catch (RuntimeException failure) {
+            return CompletableFuture.failedFuture(readFailure(failure));
+        }
+        Demand demand = demandOf(read);
+        return demand == null
+                ? readOnWorker(group, read)
+                : admitted(Gate.READERS, demand, () -> readOnWorker(group, read), Costs::bytesOf);
+    }
+
+    private CompletionStage<ReadReply> readOnWorker(int group, Read read) {
+        CompletableFuture<ReadReply> result = new CompletableFuture<>();
+        Executor workers = read instanceof Read.SearchVectors ? parts.searchers() : parts.workers();
+        try {
+            workers.execute(() -> {
+                try {
+                    result.complete(parts.local().read(group, read));
+                } catch (RuntimeException failure) {
+                    result.completeExceptionally(readFailure(failure));
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            result.completeExceptionally(new Groups.OverloadedException("too many reads are waiting for a thread"));
+        }
+        return result;
+    }
+
+    private static RuntimeException readFailure(RuntimeException cause) {
+        return new Groups.UnavailableException("read failed: " + FailureText.of(cause));
+    }
+
+    /** {@code readBytes} is negative for a result that is no success. */
+    private <T> CompletionStage<T> admitted(
+            Gate gate, Demand demand, Supplier<CompletionStage<T>> work, ToLongFunction<T> readBytes) {
+        return admission
+                .enter(gate, demand.withProvisioned(parts.local().isProvisioned(demand.table())))
+                .thenCompose(ticket -> {
+                    if (ticket.rejection() != null) {
+                        return CompletableFuture.failedFuture(new Groups.OverloadedException(ticket.rejection()));
+                    }
+                    return work.get().whenComplete((result, failure) -> {
+                        ticket.recordSuccess(failure == null ? readBytes.applyAsLong(result) : -1);
+                        ticket.release();
+                    });
+                });
+    }
+
+    /** Returns null for a command that bypasses admission. */
+    static Demand demandOf(Command command, int bytes) {
+        List<Command.OfItem> writes = switch (command) {
+            case Command.OfItem write -> List.of(write);
+            case Command.WriteItems batch -> batch.writes();
+            case Command.PrepareTransaction prepare -> prepare.actions();
+            // With other participants, the commit releases their locks.
+            case Command.CommitTransaction commit
+            when commit.transaction().participants().size() == 1 -> commit.actions();
+            default -> List.of();
+        };
+        return writes.isEmpty()
+                ? null
+                : Demand.ofWrite(writes.getFirst().write().key(), writes.size(), bytes);
+    }
+
+    /** Returns null for a read that bypasses admission. */
+    static Demand demandOf(Read read) {
+        return switch (read) {
+            case Read.GetItem get -> Demand.ofGet(get.key(), 1);
+            case Read.GetItems(var keys) when !keys.isEmpty() -> Demand.ofGet(keys.getFirst(), keys.size());
+            case Read.GetRange range -> Demand.ofRange(range.table(), range.from(), range.to());
+            case Read.GetChanges changes -> Demand.of(Demand.Kind.CHANGES, changes.table());
+            case Read.SearchVectors search ->
+                Demand.of(Demand.Kind.SEARCH, search.schema().number());
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,47 @@
+package dev.tepui.storage.group.store.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.tepui.storage.group.store.Compactions;
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.WriteBatch;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Limits the flushes of a real store. */
+class RocksCompactionsTest {
+    private static final int MEBIBYTE = 1 << 20;
+
+    @TempDir
+    private Path directory;
+
+    private static void write(RocksStore store, int mebibytes) {
+        Random random = new Random(1);
+        for (int i = 0; i < mebibytes; i++) {
+            byte[] value = new byte[MEBIBYTE];
+            random.nextBytes(value);
+            WriteBatch batch = new WriteBatch();
+            batch.put(Family.ITEMS, new byte[] {1, (byte) i}, value);
+            store.write(batch);
+        }
+    }
+
+    @Test
+    void shouldReportAFlushThatFallsBehindAndFinishItWithoutTheLimit() {
+        try (RocksStore store = RocksStore.open(directory, new StoreLimits(32L * MEBIBYTE, 16L * MEBIBYTE, 0))) {
+            Compactions compactions = store.compactions();
+            assertThat(compactions.backlog()).isEqualTo(new Compactions.Backlog(false, 0));
+            compactions.limit(1_000);
+
+            write(store, 13);
+            assertThat(compactions.backlog()).isEqualTo(new Compactions.Backlog(true, 1));
+
+            compactions.limit(Compactions.UNLIMITED);
+            await().until(() -> !compactions.backlog().isFlushing());
+            assertThat(compactions.writtenBytes()).isGreaterThan(4L * MEBIBYTE);
+        }
+    }
+}
