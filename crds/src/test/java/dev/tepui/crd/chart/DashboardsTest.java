@@ -142,10 +142,10 @@ class DashboardsTest {
         if (query.contains("sum_over_time(")) {
             return "short";
         }
-        if (query.contains("process_cpu_seconds_total")) {
+        if (query.contains("process_cpu_seconds_total") || query.contains("_cost_seconds_total")) {
             return "suffix: cores";
         }
-        if (query.matches(".*(jvm_gc_collection_seconds_sum|process_cpu_usage|write_stall_seconds_total).*")) {
+        if (query.matches(".*(jvm_gc_collection_seconds_sum|process_cpu_usage|(stall|wait)_seconds_total).*")) {
             return "percentunit";
         }
         if (query.matches(".*_seconds(_sum|_bucket)?\\{.*")) {

@@ -6,21 +6,24 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
-/** Compares each scenario of the {@link Isolation} benchmark with all slices in which the client ran alone. */
+/**
+ * Compares each scenario of the {@link Isolation} benchmark with the median of the slices in which the client ran
+ * alone.
+ */
 final class IsolationReport {
     /** For a scenario that has no target. */
     static final int NO_TARGET = 0;
 
     private record Row(String scenario, int target, SmallClient.Result client, String work) {}
 
-    private final Histogram readsAlone = new Histogram(3);
-    private final Histogram writesAlone = new Histogram(3);
+    private final List<Double> readsAlone = new ArrayList<>();
+    private final List<Double> writesAlone = new ArrayList<>();
     private final List<Row> rows = new ArrayList<>();
     private final List<String> figures = new ArrayList<>();
 
     void addAlone(SmallClient.Result client) {
-        readsAlone.add(client.reads());
-        writesAlone.add(client.writes());
+        readsAlone.add(p99(client.reads()));
+        writesAlone.add(p99(client.writes()));
         System.err.println(line(new Row("Nothing", NO_TARGET, client, "")));
     }
 
@@ -44,7 +47,7 @@ final class IsolationReport {
     String markdown() {
         return format(
                         "Alone, the client's p99 is %.1f ms for reads and %.1f ms for writes.%n%n",
-                        p99(readsAlone), p99(writesAlone))
+                        median(readsAlone), median(writesAlone))
                 + "| Meanwhile | Read p99 ms | Ratio | Write p50 ms | Write p99 ms | Ratio | Target | Errors |"
                 + " Members' CPU | Other work |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---|\n"
                 + rows.stream().map(row -> line(row) + "\n").collect(Collectors.joining())
@@ -67,9 +70,14 @@ final class IsolationReport {
                 row.work());
     }
 
-    private static String ratio(Histogram measured, Histogram alone, int target) {
-        double ratio = p99(measured) / p99(alone);
+    private static String ratio(Histogram measured, List<Double> alone, int target) {
+        double ratio = p99(measured) / median(alone);
         return format(target != NO_TARGET && ratio > target ? "**%.1f**" : "%.1f", ratio);
+    }
+
+    /** A slice that overlaps the compactions of an earlier scenario must not make the ratios look better. */
+    private static double median(List<Double> values) {
+        return values.stream().sorted().toList().get((values.size() - 1) / 2);
     }
 
     static double p99(Histogram micros) {

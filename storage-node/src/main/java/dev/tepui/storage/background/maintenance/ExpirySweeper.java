@@ -38,6 +38,9 @@ public final class ExpirySweeper {
     /** Items per log entry, as in BatchWriteItem, so that large items do not delay other writes for long. */
     private static final int BATCH_ITEMS = 25;
 
+    /** Items per scan. In a mass expiry, a scan that skips the entries deleted so far takes longer than a batch. */
+    private static final int SCAN_ITEMS = 1_000;
+
     /**
      * Every scan has to skip deleted entries until the store compacts them. A scan therefore usually starts shortly
      * before the last one that found nothing more. Only occasionally does it start from the beginning, to find items
@@ -46,6 +49,8 @@ public final class ExpirySweeper {
     private static final long SEARCH_BACK_SECONDS = 30;
 
     private static final long SEARCH_ALL_SECONDS = 30;
+    private static final double URGENT_LAG_SECONDS = 300;
+    private static final double URGENCY_MAX = 8;
 
     /**
      * The sweeper's dependencies.
@@ -65,6 +70,9 @@ public final class ExpirySweeper {
             ObjIntConsumer<String> deleted) {}
 
     private record GroupTable(int group, int table) {}
+
+    /** A table's turn in one group, which ends at {@code untilMillis}. */
+    private record Turn(int group, Table table, long nowSeconds, long untilMillis, long lagSeconds) {}
 
     /** The scan state: scans start at {@code fromSeconds}, and the last full scan was at {@code sinceSeconds}. */
     private record Search(long fromSeconds, long sinceSeconds) {
@@ -163,7 +171,7 @@ public final class ExpirySweeper {
         Search search = searches.getOrDefault(place, Search.ALL);
         long from = search.from(nowSeconds);
         boolean paused = parts.catalogue().get().sweeps().paused();
-        Read read = new Read.GetExpired(table.number(), from, nowSeconds, paused ? 0 : BATCH_ITEMS);
+        Read read = new Read.GetExpired(table.number(), from, nowSeconds, paused ? 0 : SCAN_ITEMS);
         return parts.groups().read(group, read, false).thenCompose(reply -> {
             if (!(reply instanceof ReadReply.ExpiredAre expired)) {
                 return CompletableFuture.completedFuture(0L);
@@ -173,22 +181,39 @@ public final class ExpirySweeper {
                 return CompletableFuture.completedFuture(0L);
             }
             long lag = nowSeconds - expired.oldestSeconds();
-            boolean over = parts.runner().nowMillis() >= untilMillis;
-            int granted = over ? 0 : budget.take(expired.positions().size());
-            if (granted == 0) {
-                return CompletableFuture.completedFuture(lag);
-            }
-            return delete(group, table, nowSeconds, expired.positions().subList(0, granted))
-                    .thenCompose(deleted -> sweep(group, table, nowSeconds, untilMillis))
-                    .thenApply(later -> lag);
+            Turn current = new Turn(group, table, nowSeconds, untilMillis, lag);
+            return deleteInBatches(current, expired.positions())
+                    .thenCompose(hasDeletedAll -> hasDeletedAll
+                            ? sweep(group, table, nowSeconds, untilMillis).thenApply(later -> lag)
+                            : CompletableFuture.completedFuture(lag));
         });
+    }
+
+    /** Completes with false if there are no positions, or if the turn or the rate limit has ended first. */
+    private CompletionStage<Boolean> deleteInBatches(Turn turn, List<Bytes> positions) {
+        boolean isOver = parts.runner().nowMillis() >= turn.untilMillis();
+        int granted = isOver ? 0 : budget.take(Math.min(BATCH_ITEMS, positions.size()));
+        if (granted == 0) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return pay(granted, turn.lagSeconds())
+                .thenCompose(
+                        paid -> delete(turn.group(), turn.table(), turn.nowSeconds(), positions.subList(0, granted)))
+                .thenCompose(deleted -> granted == positions.size()
+                        ? CompletableFuture.completedFuture(true)
+                        : deleteInBatches(turn, positions.subList(granted, positions.size())));
+    }
+
+    /** Deleting an item also reads it. Expiry gains priority with its lag, because items keep expiring. */
+    private CompletionStage<Void> pay(int items, long lagSeconds) {
+        double urgency = Math.clamp(1 + lagSeconds / URGENT_LAG_SECONDS, 1, URGENCY_MAX);
+        return parts.runner().budget().spend(Work.EXPIRY, Costs.ofWrite(2 * items, 0), urgency);
     }
 
     private CompletionStage<Void> delete(int group, Table table, long nowSeconds, List<Bytes> positions) {
         Command command = new Command.DeleteExpired(
                 table.number(), nowSeconds, positions, LocalIndexes.of(table, parts.collectionMaxBytes()));
-        CompletionStage<Void> paid = parts.runner().budget().spend(Work.EXPIRY, Costs.ofWrite(2 * positions.size(), 0));
-        return paid.thenCompose(now -> parts.groups().write(group, command)).thenAccept(reply -> {
+        return parts.groups().write(group, command).thenAccept(reply -> {
             if (reply instanceof Reply.Swept swept) {
                 parts.deleted().accept(table.name(), swept.items());
             }

@@ -80,7 +80,12 @@ public final class BackgroundBudget {
 
     /** Pays for a step, and completes when the next may begin: at once, or later on the timer's thread. */
     public CompletableFuture<Void> spend(Work work, long micros) {
-        return after(charge(work, micros, 1));
+        return spend(work, micros, 1);
+    }
+
+    /** Like {@link #spend(Work, long)}, with an urgency as in {@link #charge}. */
+    public CompletableFuture<Void> spend(Work work, long micros, double urgency) {
+        return after(charge(work, micros, urgency));
     }
 
     /**

@@ -17,22 +17,26 @@ public record Demand(Kind kind, int table, int key, long cost, int bytes, boolea
     /** The kinds of request. */
     public enum Kind {
         /** Writes items. */
-        WRITE(0),
+        WRITE(0, 0),
         /** Reads items by key. */
-        GET(0),
+        GET(0, 0),
         /** Reads a range of one partition. */
-        QUERY(100),
+        QUERY(100, 0),
         /** Reads a range of partitions. */
-        SCAN(4_000),
+        SCAN(4_000, -1),
         /** Reads the change log. */
-        CHANGES(500),
+        CHANGES(500, -2),
         /** Searches vectors. */
-        SEARCH(3_000);
+        SEARCH(3_000, -3);
 
         private final long firstEstimate;
 
-        Kind(long firstEstimate) {
+        /** Stands in for the partition key of a request that has none. */
+        private final int key;
+
+        Kind(long firstEstimate, int key) {
             this.firstEstimate = firstEstimate;
+            this.key = key;
         }
 
         /** Whether the cost is known only afterwards, and is estimated from the table's earlier requests. */
@@ -67,7 +71,7 @@ public record Demand(Kind kind, int table, int key, long cost, int bytes, boolea
 
     /** The demand of a read without a partition key. All of one kind take turns with the table's keys as one key. */
     public static Demand of(Kind kind, int table) {
-        return new Demand(kind, table, -kind.ordinal(), kind.firstEstimate, 0, false);
+        return new Demand(kind, table, kind.key, kind.firstEstimate, 0, false);
     }
 
     /** Returns a copy with the given priority. */

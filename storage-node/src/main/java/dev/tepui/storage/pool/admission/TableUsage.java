@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.admission;
 
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -17,8 +18,8 @@ final class TableUsage {
     private static final class Usage {
         private double cost;
 
-        /** By kind; 0 until a request has ended. */
-        private final long[] estimates = new long[Demand.Kind.values().length];
+        /** Has a kind once a request of it has succeeded. */
+        private final Map<Demand.Kind, Long> estimates = new EnumMap<>(Demand.Kind.class);
     }
 
     private final Map<Integer, Usage> tables = new HashMap<>();
@@ -28,8 +29,8 @@ final class TableUsage {
     void charge(Ticket ticket) {
         Demand demand = ticket.demand;
         Usage usage = tables.computeIfAbsent(demand.table(), table -> new Usage());
-        long estimate = usage.estimates[demand.kind().ordinal()];
-        ticket.cost = estimate == 0 ? demand.cost() : estimate;
+        Long estimate = usage.estimates.get(demand.kind());
+        ticket.cost = estimate == null ? demand.cost() : estimate;
         usage.cost += ticket.cost;
         heaviest = Math.max(heaviest, usage.cost);
         ticket.isLight = LIGHT_FACTOR * usage.cost <= heaviest;
@@ -40,9 +41,8 @@ final class TableUsage {
         Usage usage = ticket.demand.kind().isOpenEnded() ? tables.get(ticket.demand.table()) : null;
         if (usage != null) {
             long cost = Costs.ofRead(1, ticket.servedBytes);
-            int kind = ticket.demand.kind().ordinal();
-            long known = usage.estimates[kind];
-            usage.estimates[kind] = known == 0 ? cost : Math.round(known + CORRECTION * (cost - known));
+            usage.estimates.merge(
+                    ticket.demand.kind(), cost, (known, latest) -> Math.round(known + CORRECTION * (latest - known)));
             usage.cost = Math.max(1, usage.cost + cost - ticket.cost);
         }
     }

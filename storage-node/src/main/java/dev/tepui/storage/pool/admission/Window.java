@@ -68,8 +68,11 @@ final class Window {
         if (interval - ticket.interval < INTERVALS) {
             ringOf(ticket)[slot(ticket.interval)] -= ticket.cost;
         }
-        latencyNanos += Math.min(nowNanos - ticket.admittedNanos, SAMPLE_MAX_FACTOR * gate.latencyMaxNanos());
-        samples++;
+        // Requests for a group without quorum fail slowly, and must not shrink the window of those that succeed.
+        if (ticket.servedBytes >= 0) {
+            latencyNanos += Math.min(nowNanos - ticket.admittedNanos, SAMPLE_MAX_FACTOR * gate.latencyMaxNanos());
+            samples++;
+        }
     }
 
     /**

@@ -31,11 +31,13 @@ import dev.tepui.storage.model.table.TableReplicas;
 import dev.tepui.storage.node.tls.ReloadingTrustManager;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.LocalVectors;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionPeers;
 import dev.tepui.storage.pool.region.RegionPeers.Endpoint;
 import dev.tepui.storage.pool.region.RegionPeers.Peer;
+import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.task.TaskMonitor;
 import dev.tepui.storage.wire.error.ApiError;
 import io.prometheus.client.CollectorRegistry;
@@ -374,7 +376,7 @@ class MetricsTest {
         new TaskMetrics(List::of).register(registry);
         new MigrationMetrics(List::of, () -> 0).register(registry);
         IdleMember.writePath().register(registry);
-
+        new AdmissionMetrics(new Admission(new VirtualTime(), 2)).register(registry);
         assertThat(registry.getSampleValue(Metric.RAFT_LAG_ENTRIES.id(), new String[] {"group"}, new String[] {"3"}))
                 .isEqualTo(2.0);
         assertThat(registry.getSampleValue(

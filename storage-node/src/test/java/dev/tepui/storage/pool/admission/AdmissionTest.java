@@ -183,6 +183,21 @@ class AdmissionTest {
     }
 
     @Test
+    void shouldKeepItsWindowWhileRequestsFailSlowly() {
+        SimulatedMember member = new SimulatedMember(Gate.READS, 1);
+        long limit = member.state().limit();
+
+        for (int i = 0; i < 200; i++) {
+            member.admission
+                    .enter(Gate.READS, Demand.ofGet(new ItemKey(1, i, null), 1))
+                    .thenAccept(ticket -> member.time.schedule(ticket::release, 10_000));
+            member.time.pass(100);
+        }
+
+        assertThat(member.state().limit()).isEqualTo(limit);
+    }
+
+    @Test
     void shouldNotGrowTheStackWhenCallersReleaseAtOnce() {
         SimulatedMember member = new SimulatedMember(Gate.PROPOSALS, 1);
         Ticket first = member.admission
