@@ -51,6 +51,8 @@ class DashboardsTest {
             entry("table: System errors", "no series before the first error"),
             entry("table: Throttled requests", "no series before the first throttled request"),
             entry("table: Replication latency", "only for global tables"),
+            entry("teams: Background work waiting", "only while background work exceeds its budget"),
+            entry("teams: Rejections", "no series before the first rejection"),
             entry("teams: Throttle events", "no series before the first throttle event"));
 
     @TempDir
