@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class BackgroundRunner implements Scheduler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundRunner.class);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(2);
-    private static final int IDLE_THREAD_SECONDS = 60;
+    private static final int IDLE_THREAD_SECONDS = 5;
     private static final int QUEUED_TASKS_MAX = 100_000;
 
     private final Scheduler scheduler;
