@@ -147,7 +147,7 @@ final class RecoveryStatusOf {
         return Optional.ofNullable(state.restore())
                 .map(restore -> restore.failure() == null
                         ? "The table is being restored; status.restoreSummary reports the progress."
-                        : "The table is being restored, and the pool retries after an error: " + restore.failure());
+                        : "The table is being restored, but the restore is stalled: " + restore.failure());
     }
 
     private static String describe(JsonNode source) {

@@ -11,9 +11,11 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.TaskFailureLog;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,6 +53,9 @@ public final class JobScheduler {
 
     /** The limit for each {@link Lane}. A task uses tens of MiB and up to one CPU. */
     private static final int TASKS_MAX = 2;
+
+    private static final Job.Failure QUEUED =
+            new Job.Failure("Queued", "a member is busy with other jobs, and starts this one when one of them ends");
 
     /** A unit of work for this node: a part, or the final step (part -1) after all parts are done. */
     private record Task(String job, int part) {
@@ -136,6 +141,7 @@ public final class JobScheduler {
             return;
         }
         long now = parts.runner().nowMillis();
+        Set<String> queued = new HashSet<>();
         for (Task task : wanted) {
             Job job = catalogue.jobs().get(task.job());
             Backoff pause = pauses.get(task);
@@ -144,6 +150,9 @@ public final class JobScheduler {
             }
             if (!hasRoom(job, task)) {
                 reportWaiting(task, "this member is running the maximum number of parts");
+                if (job.failure() == null && !runsPartOf(job) && isReady(job, task)) {
+                    queued.add(job.id());
+                }
             } else if (!isReady(job, task)) {
                 reportWaiting(task, "its input is not complete yet");
             } else {
@@ -151,6 +160,11 @@ public final class JobScheduler {
                 begin(job, task);
             }
         }
+        queued.forEach(job -> parts.groups().write(Replica.CATALOGUE, new Command.HoldUpJob(job, QUEUED)));
+    }
+
+    private boolean runsPartOf(Job job) {
+        return running.keySet().stream().anyMatch(task -> task.job().equals(job.id()));
     }
 
     private void reportWaiting(Task task, String reason) {
@@ -192,6 +206,9 @@ public final class JobScheduler {
 
     private void run(Job job, Task task) {
         try {
+            if (QUEUED.equals(job.failure())) {
+                report(new Command.HoldUpJob(job.id(), null));
+            }
             Command outcome = attempt(job, task);
             if (job.failure() != null && outcome instanceof Command.FinishPart) {
                 report(new Command.HoldUpJob(job.id(), null));

@@ -11,11 +11,13 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -42,8 +44,12 @@ class JobRetriesTest {
     void begin() {
         pool.stopBackups(true);
         pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
+        beginJob("job_1");
+    }
+
+    private void beginJob(String id) {
         Job job = new Job(
-                "job_1", new Job.Import(0, "{}"), 2, new TreeSet<>(), Job.Status.RUNNING, 1, 0, Job.Counts.NONE, null);
+                id, new Job.Import(0, "{}"), 2, new TreeSet<>(), Job.Status.RUNNING, 1, 0, Job.Counts.NONE, null);
         pool.write(Replica.CATALOGUE, new Command.BeginJob(job, null));
     }
 
@@ -98,6 +104,30 @@ class JobRetriesTest {
         assertThat(journal("a").crashed()).isEmpty();
     }
 
+    @Test
+    void shouldReportThatAJobIsQueuedUntilItStarts() {
+        beginJob("job_2");
+        Map<String, CountDownLatch> ends = Map.of("job_1", new CountDownLatch(1), "job_2", new CountDownLatch(1));
+        try (RealTime clock = new RealTime();
+                BackgroundRunner runner = new BackgroundRunner(clock)) {
+            new JobScheduler(
+                            new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, runner),
+                            Map.of(Job.Import.class, (job, part) -> {
+                                ends.get(job.id()).await();
+                                return Job.Counts.NONE;
+                            }))
+                    .start();
+            await().atMost(PATIENCE).until(() -> job("job_2").failure() != null);
+            assertThat(job("job_2").failure().code()).isEqualTo("Queued");
+            assertThat(job().failure()).isNull();
+
+            ends.get("job_1").countDown();
+
+            await().atMost(PATIENCE).until(() -> job("job_2").failure() == null);
+            assertThat(job("job_2").done()).isEmpty();
+        }
+    }
+
     private void crash(String member, int part) {
         journal(member).add(job().id(), part);
     }
@@ -140,7 +170,11 @@ class JobRetriesTest {
     }
 
     private Job job() {
-        return pool.current().jobs().get("job_1");
+        return job("job_1");
+    }
+
+    private Job job(String id) {
+        return pool.current().jobs().get(id);
     }
 
     /** Runs tasks on a real thread, by a clock that the test advances. */
