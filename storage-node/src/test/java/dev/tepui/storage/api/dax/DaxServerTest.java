@@ -11,6 +11,8 @@ import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.dax.RawDax.Response;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.http.TestServer.Responded;
+import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.placement.Groups;
 import java.io.IOException;
 import java.net.Socket;
@@ -87,6 +89,19 @@ class DaxServerTest {
             assertThat(missing.error()).isEqualTo("ResourceNotFoundException");
             assertThat(((Map<?, ?>) found.values().getFirst()).get("0")).isInstanceOf(byte[].class);
             assertThat(none).isEqualTo(new Response(List.of(), List.of(Map.of())));
+        }
+    }
+
+    @Test
+    void shouldThrottleAReadThatIsNotAdmittedInTime() throws IOException {
+        server.occupy(Gate.READS, "orders", 10);
+        try (RawDax client = connect(1)) {
+            client.send(getItem("orders", "1"));
+            server.awaitWaiting(Gate.READS, 10);
+
+            server.admissionTime().pass(2 * Admission.WAIT_MAX_MILLIS);
+
+            assertThat(client.readFrame().error()).isEqualTo("ThrottlingException");
         }
     }
 

@@ -3,9 +3,7 @@ package dev.tepui.storage.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.pool.admission.Admission;
-import dev.tepui.storage.pool.admission.Demand;
 import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.admission.Ticket;
 import java.io.IOException;
@@ -13,9 +11,8 @@ import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Sends requests to a server whose gates are occupied by other requests for the same table. */
 class OverloadTest {
@@ -31,6 +32,12 @@ class OverloadTest {
     private static final String PUT = "{" + TABLE + ",\"Item\":" + KEY + "}";
     private static final String GET = "{" + TABLE + ",\"Key\":" + KEY + "}";
     private static final String INSERT = "{\"Statement\":\"INSERT INTO orders VALUE {'pk':'a'}\"}";
+    private static final String STREAM_AND_VECTORS = """
+            "StreamSpecification":{"StreamEnabled":true,"StreamViewType":"KEYS_ONLY"},
+            "VectorIndexes":[{"IndexName":"near","VectorAttribute":{"AttributeName":"v"},"Dimensions":1,
+              "DistanceFunction":"EUCLIDEAN","Projection":{"ProjectionType":"KEYS_ONLY"}}],""";
+    private static final String SEARCH =
+            "{" + TABLE + ",\"IndexName\":\"near\",\"SearchVector\":[{\"N\":\"1\"}],\"TopK\":1}";
     private static final String ARN = "arn:aws:dynamodb:us-east-1:000000000000:table/orders";
 
     private final TestServer server = new TestServer();
@@ -41,7 +48,7 @@ class OverloadTest {
                         "CreateTable",
                         "{" + TABLE + ",\"AttributeDefinitions\":[{\"AttributeName\":\"pk\",\"AttributeType\":\"S\"}],"
                                 + "\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}],"
-                                + "\"BillingMode\":\"PAY_PER_REQUEST\"}")
+                                + STREAM_AND_VECTORS + "\"BillingMode\":\"PAY_PER_REQUEST\"}")
                 .body();
         assertThat(created).contains("TableDescription");
     }
@@ -49,20 +56,6 @@ class OverloadTest {
     @AfterEach
     void stop() {
         server.close();
-    }
-
-    /** Enters requests that never end, each of which fills the window. Returns the ticket of the first. */
-    private Ticket occupy(Gate gate, int requests) {
-        int table = server.pool().current().get("orders").number();
-        List<CompletableFuture<Ticket>> tickets = IntStream.range(0, requests)
-                .mapToObj(key ->
-                        server.admission().enter(gate, Demand.ofWrite(new ItemKey(table, key, null), 10_000, 0)))
-                .toList();
-        return tickets.getFirst().join();
-    }
-
-    private void awaitWaiting(Gate gate, int requests) {
-        await().until(() -> server.admission().states().get(gate.ordinal()).waiting() == requests);
     }
 
     private CompletableFuture<HttpResponse<String>> call(String operation, String body) {
@@ -85,6 +78,7 @@ class OverloadTest {
                 Arguments.of(Gate.READS, "BatchGetItem", "{\"RequestItems\":{\"orders\":{\"Keys\":[" + KEY + "]}}}"),
                 Arguments.of(Gate.READS, "TransactGetItems", "{\"TransactItems\":[{\"Get\":" + GET + "}]}"),
                 Arguments.of(Gate.READS, "Query", "{" + TABLE + "," + keys + "}"),
+                Arguments.of(Gate.READS, "SearchVectors", SEARCH),
                 Arguments.of(Gate.READS, "Scan", "{" + TABLE + "}"),
                 Arguments.of(Gate.READS, "ExecuteStatement", "{\"Statement\":\"SELECT * FROM orders\"}"));
     }
@@ -92,9 +86,9 @@ class OverloadTest {
     @ParameterizedTest
     @MethodSource("requests")
     void shouldThrottleWithoutEffectAfterTheMaximumWait(Gate gate, String operation, String body) {
-        occupy(gate, 10);
+        server.occupy(gate, "orders", 10);
         CompletableFuture<HttpResponse<String>> response = call(operation, body);
-        awaitWaiting(gate, 10);
+        server.awaitWaiting(gate, 10);
 
         server.admissionTime().pass(2 * Admission.WAIT_MAX_MILLIS);
 
@@ -108,11 +102,32 @@ class OverloadTest {
     }
 
     @Test
+    void shouldThrottleAStreamRead() {
+        String stream = "{\"StreamArn\":\"" + find("DescribeTable", "{" + TABLE + "}", "LatestStreamArn") + "\"";
+        String shard = find("DescribeStream", stream + "}", "ShardId");
+        String iterator = find(
+                "GetShardIterator",
+                stream + ",\"ShardIteratorType\":\"LATEST\",\"ShardId\":\"" + shard + "\"}",
+                "ShardIterator");
+
+        shouldThrottleWithoutEffectAfterTheMaximumWait(
+                Gate.READS, "GetRecords", "{\"ShardIterator\":\"" + iterator + "\"}");
+    }
+
+    /** Returns the first string of a name in the response. */
+    private String find(String operation, String body, String name) {
+        return server.call(operation, body)
+                .body()
+                .split("\"" + name + "\":\"")[1]
+                .split("\"")[0];
+    }
+
+    @Test
     void shouldThrottleEachStatementOfABatchAndCountTheRequestOnce() {
-        occupy(Gate.WRITES, 10);
+        server.occupy(Gate.WRITES, "orders", 10);
         CompletableFuture<HttpResponse<String>> response =
                 call("BatchExecuteStatement", "{\"Statements\":[" + INSERT + "," + INSERT.replace("'a'", "'b'") + "]}");
-        awaitWaiting(Gate.WRITES, 10);
+        server.awaitWaiting(Gate.WRITES, 10);
 
         server.admissionTime().pass(2 * Admission.WAIT_MAX_MILLIS);
 
@@ -122,9 +137,9 @@ class OverloadTest {
 
     @Test
     void shouldServeAWaitingRequestWhenThereIsRoom() {
-        Ticket first = occupy(Gate.WRITES, 1);
+        Ticket first = server.occupy(Gate.WRITES, "orders", 1);
         CompletableFuture<HttpResponse<String>> response = call("PutItem", PUT);
-        awaitWaiting(Gate.WRITES, 1);
+        server.awaitWaiting(Gate.WRITES, 1);
         assertThat(server.call("DescribeTable", "{" + TABLE + "}").statusCode()).isEqualTo(200);
 
         first.release();
@@ -134,18 +149,43 @@ class OverloadTest {
     }
 
     @Test
+    void shouldBeRetriedByAnSdkWithItsDefaults() {
+        server.occupy(Gate.WRITES, "orders", 10);
+        try (DynamoDbClient client = DynamoDbClient.builder()
+                .endpointOverride(server.uri())
+                .region(Region.US_EAST_1)
+                .credentialsProvider(() -> AwsBasicCredentials.create("key", "secret"))
+                .build()) {
+            CompletableFuture<?> put = CompletableFuture.runAsync(
+                    () -> client.putItem(
+                            request -> request.tableName("orders").item(Map.of("pk", AttributeValue.fromS("a")))),
+                    Thread.ofVirtual()::start);
+            server.awaitWaiting(Gate.WRITES, 10);
+
+            // The requests that occupy the window stop counting meanwhile.
+            server.admissionTime().pass(2 * Admission.WAIT_MAX_MILLIS);
+
+            put.join();
+        }
+        assertThat(server.admissions()).containsExactly("timeout orders", "admitted orders");
+        assertThat(server.call("GetItem", GET).body()).contains(KEY);
+    }
+
+    @Test
     void shouldDropTheWriteOfAClientThatHasDisconnected() throws IOException {
-        Ticket first = occupy(Gate.WRITES, 1);
+        Ticket first = server.occupy(Gate.WRITES, "orders", 1);
         try (Socket socket = new Socket(server.uri().getHost(), server.port())) {
             String request = "POST / HTTP/1.1\r\nHost: db\r\nContent-Type: application/x-amz-json-1.0\r\n"
                     + "X-Amz-Target: DynamoDB_20120810.PutItem\r\nContent-Length: " + PUT.length() + "\r\n\r\n" + PUT;
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            awaitWaiting(Gate.WRITES, 1);
+            server.awaitWaiting(Gate.WRITES, 1);
             socket.shutdownOutput();
             assertThat(socket.getInputStream().read())
                     .as("the server has noticed")
                     .isEqualTo(-1);
         }
+        // The event loop closes the socket first, and notifies the request in a later task.
+        server.call("DescribeTable", "{" + TABLE + "}");
 
         first.release();
 
@@ -155,7 +195,7 @@ class OverloadTest {
 
     @Test
     void shouldDelayTheRejectionWhenTheQueueIsFull() {
-        occupy(Gate.WRITES, 3_000);
+        server.occupy(Gate.WRITES, "orders", 3_000);
         long startNanos = System.nanoTime();
 
         HttpResponse<String> response = server.call("PutItem", PUT);

@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.http;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.AuditLog;
 import dev.tepui.storage.api.access.RecentDenials;
@@ -25,11 +27,15 @@ import dev.tepui.storage.api.request.RequestBudget;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.api.scaling.ScalingOperations;
 import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.pool.admission.Demand;
+import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.admission.Rejection;
+import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.insights.HotKeyCollector;
@@ -57,6 +63,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The real API server on an in-memory pool, listening on a free loopback port. */
@@ -242,6 +249,20 @@ public final class TestServer implements AutoCloseable {
     /** The server's admission, whose clock is {@link #admissionTime}. */
     public Admission admission() {
         return admission;
+    }
+
+    /** Enters requests that never end, each of which fills the window. Returns the ticket of the first. */
+    public Ticket occupy(Gate gate, String table, int requests) {
+        int number = pool().current().get(table).number();
+        List<CompletableFuture<Ticket>> tickets = IntStream.range(0, requests)
+                .mapToObj(key -> admission().enter(gate, Demand.ofWrite(new ItemKey(number, key, null), 10_000, 0)))
+                .toList();
+        return tickets.getFirst().join();
+    }
+
+    /** Waits until this many requests wait at a gate. */
+    public void awaitWaiting(Gate gate, int requests) {
+        await().until(() -> admission().states().get(gate.ordinal()).waiting() == requests);
     }
 
     public ManualTime admissionTime() {
