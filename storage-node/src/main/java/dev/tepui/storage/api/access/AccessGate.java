@@ -8,6 +8,7 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -269,7 +270,7 @@ public final class AccessGate {
 
         private CompletionStage<Void> enforce(Caller asking, CompletionStage<Void> decided) {
             CompletionStage<Void> decision = decided.exceptionally(failure -> {
-                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                Throwable cause = Stages.unwrap(failure);
                 if (cause instanceof ApiError rejected && rejected.type().isAccessError()) {
                     reject(asking, rejected);
                 } else if (mode == Mode.REQUIRED) {

@@ -11,12 +11,12 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -154,7 +154,7 @@ public final class CatalogueAttributeLists implements AttributeLists {
 
     /** The operation itself may have been applied, so the error makes no claim about that. */
     private static Throwable reported(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         return cause instanceof Groups.UnavailableException || cause instanceof Groups.OutcomeUnknownException
                 ? ApiError.internalServerError(UNAVAILABLE)
                 : cause;

@@ -4,6 +4,7 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.pool.region.ForwardedRequest;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -91,7 +91,7 @@ public record MultiRegionEndpoint(String here, RegionLink link) {
         return link.forward(region, new ForwardedRequest(request.uri(), headers, body, request.isSSL()))
                 .handle((response, failure) -> {
                     if (failure != null) {
-                        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                        Throwable cause = Stages.unwrap(failure);
                         throw ApiError.outcomeUnknown("Region " + region + " cannot be reached: " + cause.getMessage());
                     }
                     if (response.error() != null) {

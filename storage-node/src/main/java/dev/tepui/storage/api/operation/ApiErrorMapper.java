@@ -4,6 +4,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ApiError.Type;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class ApiErrorMapper {
 
     /** The error to respond with; empty if the failure is a bug. */
     public static Optional<ApiError> toApiError(Throwable failure) {
-        Throwable cause = TableLookup.unwrap(failure);
+        Throwable cause = Stages.unwrap(failure);
         return Optional.ofNullable(
                 switch (cause) {
                     case ApiError error -> error;

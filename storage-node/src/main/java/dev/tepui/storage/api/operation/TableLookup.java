@@ -6,13 +6,13 @@ import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -80,9 +80,9 @@ public final class TableLookup {
         if (attempt.isDone() && !attempt.isCompletedExceptionally()) {
             return attempt;
         }
-        return attempt.exceptionallyCompose(failure -> unwrap(failure) instanceof OutdatedException
+        return attempt.exceptionallyCompose(failure -> Stages.unwrap(failure) instanceof OutdatedException
                 ? withLatest(call, names, work)
-                : CompletableFuture.failedFuture(unwrap(failure)));
+                : CompletableFuture.failedFuture(Stages.unwrap(failure)));
     }
 
     private <T> CompletionStage<T> withLatest(
@@ -98,8 +98,8 @@ public final class TableLookup {
                     }
                     label(call, names);
                     return attempt(work, found).exceptionallyCompose(failure -> {
-                        if (!(unwrap(failure) instanceof OutdatedException outdated)) {
-                            return CompletableFuture.failedFuture(unwrap(failure));
+                        if (!(Stages.unwrap(failure) instanceof OutdatedException outdated)) {
+                            return CompletableFuture.failedFuture(Stages.unwrap(failure));
                         }
                         return wasReplaced(found, outdated)
                                 .thenCompose(replaced -> replaced
@@ -237,9 +237,5 @@ public final class TableLookup {
             cached.tables().put(name, access);
         }
         return access;
-    }
-
-    public static Throwable unwrap(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

@@ -16,6 +16,7 @@ import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.region.AsyncSemaphore;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -107,7 +108,7 @@ final class RegionConsumer implements ChangeConsumer {
             if (failure == null) {
                 return reached(batch, arrived);
             }
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            Throwable cause = Stages.unwrap(failure);
             throw cause instanceof UnreachableException unreachable
                     ? notDelivered(unreachable.getMessage(), batch, CHANGES_MAX)
                     : new CompletionException(cause);

@@ -19,6 +19,7 @@ import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
 import dev.tepui.storage.pool.region.RegionHost;
 import dev.tepui.storage.pool.region.ReplicaErrors;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -105,7 +106,7 @@ public final class RegionRequestHandler implements RegionHost {
 
     /** Converts a rejection into an outcome, and rethrows every other failure. */
     private static RegionRequest.Outcome rejection(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         if (cause instanceof RejectedException rejected) {
             return new RegionRequest.Outcome(rejected.kind().name(), rejected.getMessage());
         }

@@ -18,6 +18,7 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
 import dev.tepui.storage.task.FailureReason;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -263,7 +263,7 @@ public final class SharedSettingsSync {
             if (failure == null) {
                 rejections.remove(table.id());
             } else {
-                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                Throwable cause = Stages.unwrap(failure);
                 long pause = cause instanceof RejectedException ? PAUSE_MILLIS : 0;
                 String reason = cause instanceof RejectedException ? cause.getMessage() : FailureReason.of(cause);
                 LOG.info("cannot apply a settings change table={} reason={}", table.name(), cause.toString());

@@ -244,6 +244,14 @@ public final class KeyCodec {
                 .toByteArray());
     }
 
+    /** Returns the hash with which a position begins. Missing bytes count as 0. */
+    public static int hashOf(Bytes position) {
+        byte[] bytes = position.array();
+        int high = bytes.length > 0 ? bytes[0] & 0xFF : 0;
+        int low = bytes.length > 1 ? bytes[1] & 0xFF : 0;
+        return high << 8 | low;
+    }
+
     private static Bytes afterAll() {
         byte[] bytes = new byte[HASH_BYTES + PARTITION_MAX_BYTES + 1];
         Arrays.fill(bytes, (byte) 0xFF);

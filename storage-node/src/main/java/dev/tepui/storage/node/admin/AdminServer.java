@@ -5,6 +5,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -171,8 +171,7 @@ public final class AdminServer {
     }
 
     private static AdminResponse failed(String path, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         if (cause instanceof IllegalArgumentException wrong) {
             return AdminResponse.error(400, "Validation", wrong.getMessage());
         }

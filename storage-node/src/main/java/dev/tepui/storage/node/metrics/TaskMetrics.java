@@ -18,8 +18,8 @@ public final class TaskMetrics extends Collector {
 
     @Override
     public List<MetricFamilySamples> collect() {
-        GaugeMetricFamily ages = gauge(Metric.TASK_LAST_SUCCESS_AGE_SECONDS);
-        GaugeMetricFamily limits = gauge(Metric.TASK_MAX_SUCCESS_AGE_SECONDS);
+        GaugeMetricFamily ages = Families.gauge(Metric.TASK_LAST_SUCCESS_AGE_SECONDS);
+        GaugeMetricFamily limits = Families.gauge(Metric.TASK_MAX_SUCCESS_AGE_SECONDS);
         CounterMetricFamily failures = new CounterMetricFamily(
                 Metric.TASK_FAILURES.id(), Metric.TASK_FAILURES.help(), List.of(Metric.TASK_FAILURES.labels()));
         for (TaskMonitor.Health health : tasks.get()) {
@@ -29,9 +29,5 @@ public final class TaskMetrics extends Collector {
             failures.addMetric(List.of(health.task(), "unexpected"), health.unexpectedFailures());
         }
         return List.of(ages, limits, failures);
-    }
-
-    private static GaugeMetricFamily gauge(Metric metric) {
-        return new GaugeMetricFamily(metric.id(), metric.help(), List.of(metric.labels()));
     }
 }

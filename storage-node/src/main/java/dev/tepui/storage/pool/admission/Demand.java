@@ -1,8 +1,8 @@
 package dev.tepui.storage.pool.admission;
 
 import dev.tepui.storage.model.command.ItemKey;
+import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
-import java.nio.ByteBuffer;
 
 /**
  * What a request needs from a member.
@@ -57,16 +57,9 @@ public record Demand(Kind kind, int table, int key, long cost, int bytes, boolea
 
     /** The demand of a read between two positions, each of which begins with a hash. The end may be null. */
     public static Demand ofRange(int table, Bytes from, Bytes to) {
-        int hash = hashOf(from);
-        return hash >= 0 && hash == hashOf(to)
-                ? new Demand(Kind.QUERY, table, hash, Kind.QUERY.firstEstimate, 0, false)
+        return from != null && to != null && KeyCodec.hashOf(from) == KeyCodec.hashOf(to)
+                ? new Demand(Kind.QUERY, table, KeyCodec.hashOf(from), Kind.QUERY.firstEstimate, 0, false)
                 : of(Kind.SCAN, table);
-    }
-
-    private static int hashOf(Bytes positionOrNull) {
-        return positionOrNull == null || positionOrNull.array().length < Short.BYTES
-                ? -1
-                : Short.toUnsignedInt(ByteBuffer.wrap(positionOrNull.array()).getShort());
     }
 
     /** The demand of a read without a partition key. All of one kind take turns with the table's keys as one key. */

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -25,10 +26,16 @@ import java.util.function.ToLongFunction;
 final class LocalExecution {
     private final Router.Parts parts;
     private final Admission admission;
+    private final AtomicLong readsWithoutThread = new AtomicLong();
 
     LocalExecution(Router.Parts parts, Admission admission) {
         this.parts = parts;
         this.admission = admission;
+    }
+
+    /** Returns the number of requests that this member has rejected for lack of capacity. */
+    long rejected() {
+        return admission.rejected() + readsWithoutThread.get();
     }
 
     /** Proposes an encoded request, which contains the command. */
@@ -72,6 +79,7 @@ final class LocalExecution {
                 }
             });
         } catch (RejectedExecutionException full) {
+            readsWithoutThread.incrementAndGet();
             result.completeExceptionally(new Groups.OverloadedException("too many reads are waiting for a thread"));
         }
         return result;

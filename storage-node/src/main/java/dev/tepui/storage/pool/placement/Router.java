@@ -176,7 +176,7 @@ public final class Router implements Groups {
 
     /** Returns the number of requests that this node has rejected because it was overloaded. */
     public long rejected() {
-        return rejected.get() + admission.rejected();
+        return rejected.get() + execution.rejected();
     }
 
     /** Returns the admission of this node's requests, including those that other nodes forward. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.region;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -22,7 +23,6 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -260,8 +260,7 @@ public final class RegionServer {
     }
 
     private static void reject(HttpServerRequest request, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.unwrap(failure);
         int status = switch (cause) {
             case IllegalArgumentException wrong -> 400;
             case ForeignPeerException unknownPeer -> UNKNOWN_CALLER;

@@ -22,7 +22,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,9 +37,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,7 +84,7 @@ class ImportJobTest {
     void stop() {
         jobs.close();
         runner.close();
-        time.timer.shutdownNow();
+        time.close();
     }
 
     @Test
@@ -265,21 +262,5 @@ class ImportJobTest {
                 .toCompletableFuture()
                 .join();
         return ItemCodec.decode(((ReadReply.ItemIs) reply).item().array()).attributes();
-    }
-
-    private static final class RealTime implements Scheduler {
-        private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-
-        @Override
-        public long nowMillis() {
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-        }
-
-        @Override
-        public void schedule(Runnable task, long delayMillis) {
-            if (!timer.isShutdown()) {
-                timer.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
-            }
-        }
     }
 }

@@ -34,7 +34,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.RealTime;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collections;
@@ -44,9 +44,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +78,7 @@ class RestoreJobTest {
     void stop() {
         jobs.close();
         runner.close();
-        time.timer.shutdownNow();
+        time.close();
     }
 
     @Test
@@ -234,21 +231,5 @@ class RestoreJobTest {
                 throw new UnsupportedOperationException("restores use the pool's own");
             }
         };
-    }
-
-    private static final class RealTime implements Scheduler {
-        private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-
-        @Override
-        public long nowMillis() {
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-        }
-
-        @Override
-        public void schedule(Runnable task, long delayMillis) {
-            if (!timer.isShutdown()) {
-                timer.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
-            }
-        }
     }
 }

@@ -1,7 +1,7 @@
 package dev.tepui.storage.api.operation.item;
 
-import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ final class Batch<T> {
 
     /** Converts a call's result to an outcome. Rethrows a failure that aborts the batch. */
     static <T> Outcome<T> outcome(T value, Throwable failureOrNull) {
-        return switch (failureOrNull == null ? null : TableLookup.unwrap(failureOrNull)) {
+        return switch (failureOrNull == null ? null : Stages.unwrap(failureOrNull)) {
             case null -> new Outcome<>(value, null);
             case Groups.UnavailableException unavailable -> new Outcome<T>(null, unavailable);
             case Groups.OutcomeUnknownException unknown -> new Outcome<T>(null, unknown);

@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.operation.item;
 
-import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
@@ -8,6 +7,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.transaction.ConflictRetries;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -122,7 +122,7 @@ final class GroupedWrites {
     }
 
     private CompletionStage<Void> fail(GroupLayout layout, int group, List<Integer> entry, Throwable failure) {
-        if (entry.size() > 1 && TableLookup.unwrap(failure) instanceof Groups.StorageFullException) {
+        if (entry.size() > 1 && Stages.unwrap(failure) instanceof Groups.StorageFullException) {
             // The deletes can still succeed.
             return CompletableFuture.allOf(entry.stream()
                     .map(number -> write(layout, group, List.of(number)))

@@ -106,18 +106,11 @@ public final class PageReader {
                 : page;
     }
 
-    private static int hashOf(Bytes position) {
-        byte[] bytes = position.array();
-        int high = bytes.length > 0 ? bytes[0] & 0xFF : 0;
-        int low = bytes.length > 1 ? bytes[1] & 0xFF : 0;
-        return high << 8 | low;
-    }
-
     /**
      * The last hash before a position. This is the position's own hash, unless the position is the start of that hash.
      */
     private static int lastHashBefore(Bytes position) {
-        return position.array().length > Short.BYTES ? hashOf(position) : hashOf(position) - 1;
+        return position.array().length > Short.BYTES ? KeyCodec.hashOf(position) : KeyCodec.hashOf(position) - 1;
     }
 
     /** The state of one page read. */
@@ -140,7 +133,7 @@ public final class PageReader {
 
         CompletionStage<Page> next() {
             GroupLayout layout = groups.layout();
-            int group = layout.groupOf(forward ? hashOf(rest.from()) : lastHashBefore(rest.to()));
+            int group = layout.groupOf(forward ? KeyCodec.hashOf(rest.from()) : lastHashBefore(rest.to()));
             // Requests only the group's own hashes, because items of other hashes belong to another replica.
             KeyCodec.Range owned = KeyCodec.hashes(layout.firstHash(group), layout.lastHash(group));
             KeyCodec.Range asked = rest.intersection(owned);

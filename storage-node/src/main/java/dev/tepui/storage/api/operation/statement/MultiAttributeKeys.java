@@ -4,6 +4,7 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.CompiledStatement;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.api.partiql.ParsedStatement.NamedIndex;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TableName;
 import java.util.List;
@@ -45,7 +46,7 @@ final class MultiAttributeKeys {
     }
 
     private static boolean isUnreadable(Throwable failure) {
-        return TableLookup.unwrap(failure) instanceof ApiError error
+        return Stages.unwrap(failure) instanceof ApiError error
                 && (error.type() == ApiError.Type.RESOURCE_NOT_FOUND || error.type() == ApiError.Type.VALIDATION);
     }
 }

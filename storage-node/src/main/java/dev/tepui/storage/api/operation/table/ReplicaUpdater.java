@@ -1,7 +1,6 @@
 package dev.tepui.storage.api.operation.table;
 
 import dev.tepui.storage.api.operation.ApiErrorMapper;
-import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -30,6 +29,7 @@ import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
 import dev.tepui.storage.pool.region.ReplicaErrors;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.ReplicaUpdate;
@@ -231,7 +231,7 @@ public final class ReplicaUpdater {
      * A remote table that does not list this region is left unchanged, but the local table can still drop the replica.
      */
     private static Void checkForeignPeer(String region, Throwable failure) {
-        Throwable cause = TableLookup.unwrap(failure);
+        Throwable cause = Stages.unwrap(failure);
         if (cause instanceof RejectedException
                 && ReplicaErrors.unknownPeers(region).equals(cause.getMessage())) {
             return null;
@@ -254,7 +254,7 @@ public final class ReplicaUpdater {
     private CompletionStage<Void> ask(String region, RegionRequest demand) {
         return parts.link().ask(region, demand).handle((outcome, failure) -> {
             if (failure != null) {
-                Throwable cause = TableLookup.unwrap(failure);
+                Throwable cause = Stages.unwrap(failure);
                 throw cause instanceof UnreachableException
                         ? ApiError.internalServerError("Region " + region + " cannot be reached: " + cause.getMessage())
                         : new IllegalStateException(cause);

@@ -35,7 +35,6 @@ final class HeartbeatSender implements AutoCloseable {
 
     // Accessed only by the timer.
     private long dueMillis;
-    private int factor = 1;
 
     private record Repetition(
             IdleFollower follower,
@@ -56,15 +55,18 @@ final class HeartbeatSender implements AutoCloseable {
 
     private void stretchTimeouts() {
         long now = Utils.monotonicMs();
-        int next = stretch.record(now - dueMillis);
+        boolean hasChanged = stretch.record(now - dueMillis);
         dueMillis = now + intervalMillis;
-        replicas.forEach(replica -> JRaftFields.setElectionTimeout(replica.node(), next * electionTimeoutMs));
-        if (next != factor) {
-            factor = next;
+        replicas.forEach(replica -> JRaftFields.setElectionTimeout(replica.node(), stretchedTimeoutMs()));
+        if (hasChanged) {
             LOG.info(
                     "adapted the election timeout to the delay of this member's threads millis={}",
-                    next * electionTimeoutMs);
+                    stretchedTimeoutMs());
         }
+    }
+
+    private int stretchedTimeoutMs() {
+        return stretch.factor() * electionTimeoutMs;
     }
 
     private void tick() {
@@ -107,7 +109,7 @@ final class HeartbeatSender implements AutoCloseable {
         try {
             connection.send(
                     request,
-                    factor * electionTimeoutMs / 2,
+                    stretchedTimeoutMs() / 2,
                     (response, failure) -> complete(repetitions, sentMillis, response));
         } catch (RemotingException e) {
             LOG.debug("cannot send a combined heartbeat member={}", member, e);

@@ -6,13 +6,13 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.task.Stages;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -89,7 +89,7 @@ final class RaftMessenger implements Messenger, AutoCloseable {
             if (connection != null) {
                 invoke(connection, envelope, timeout, new Reply(target, result));
             } else {
-                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                Throwable cause = Stages.unwrap(failure);
                 new Reply(target, result).notSent(cause == null ? "the connection was closed" : cause.getMessage());
             }
         });

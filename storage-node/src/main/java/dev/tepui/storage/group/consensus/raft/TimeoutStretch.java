@@ -19,8 +19,14 @@ final class TimeoutStretch {
     private double meanMillis;
     private int factor = 1;
 
-    /** Records how late a run of the timer was, and returns the factor for the timeouts: 1, 2, 4 or 8. */
-    int record(long lateMillis) {
+    /** The factor for the timeouts: 1, 2, 4 or 8. */
+    int factor() {
+        return factor;
+    }
+
+    /** Records how late a run of the timer was, and returns whether that has changed the factor. */
+    boolean record(long lateMillis) {
+        int before = factor;
         double change = Math.clamp(lateMillis, 0, SAMPLE_MAX_MILLIS) - meanMillis;
         meanMillis += (change > 0 ? RISE_WEIGHT : FALL_WEIGHT) * change;
         double needed = Math.min(FACTOR_MAX, 1 + meanMillis / MILLIS_PER_TIMEOUT);
@@ -28,6 +34,6 @@ final class TimeoutStretch {
         if (needed >= 2 * factor || 2 * needed < factor + 1) {
             factor = Integer.highestOneBit((int) needed);
         }
-        return factor;
+        return factor != before;
     }
 }

@@ -11,11 +11,10 @@ class TimeoutStretchTest {
     private final TimeoutStretch stretch = new TimeoutStretch();
 
     private int after(int runs, long lateMillis) {
-        int factor = 0;
         for (int i = 0; i < runs; i++) {
-            factor = stretch.record(lateMillis);
+            stretch.record(lateMillis);
         }
-        return factor;
+        return stretch.factor();
     }
 
     @ParameterizedTest
