@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
@@ -69,8 +70,9 @@ final class Isolation {
         scenarios.put("overload", this::overload);
         scenarios.put("hot-key", this::hotKey);
         scenarios.put("scans", this::scans);
-        scenarios.put("backfill", this::backfill);
+        // Before the table gets indexes.
         scenarios.put("restore", this::restore);
+        scenarios.put("backfill", this::backfill);
         scenarios.put("batches", this::batches);
         scenarios.put("expiry", this::expiry);
         scenarios.put("sinks", this::sinks);
@@ -97,8 +99,14 @@ final class Isolation {
         loader.create(OTHER);
         loader.create(SmallClient.DATA);
         loader.fill(SmallClient.DATA, 0);
-        send(Workload.getEventual(SmallClient.DATA), Load.closed(Comparison.MOST_CONNECTIONS, size.steady()));
         size.warmUp().warm(pool.target(), members(), Workload.put(OTHER), Comparison.MOST_CONNECTIONS);
+        // Waiting and rejecting have their own code, which the JVM must have compiled too.
+        for (Workload flood : List.of(Workload.getEventual(OTHER), Workload.put(OTHER))) {
+            Load load = Load.closed(size.connections().getFirst(), size.steady());
+            CompletableFuture<?> flooding = Concurrently.start(() -> send(flood, load));
+            client.measure(size.steady());
+            flooding.join();
+        }
         client.measure(size.steady());
     }
 
@@ -134,14 +142,14 @@ final class Isolation {
     }
 
     private void scans() throws IOException {
-        Workload scan = jobTable("jobs").scan();
+        Workload scan = jobTable().scan();
         send(scan, Load.closed(SCANS, size.steady()));
         SETTLED.await(pool.target());
         beside("Eight scans of another table", scan, closed(SCANS));
     }
 
     private void backfill() throws IOException {
-        RandomItems table = jobTable("jobs");
+        RandomItems table = jobTable();
         long startNanos = System.nanoTime();
         createIndex(table, "idle").join();
         double perSecond = table.keys().items() / ((System.nanoTime() - startNanos) / 1e9);
@@ -156,7 +164,7 @@ final class Isolation {
     }
 
     private void restore() throws IOException {
-        Dataset table = jobTable("restore-source").keys();
+        Dataset table = jobTable().keys();
         String backup = BackupCosts.backUp(pool.target(), table);
         SETTLED.await(pool.target());
         CompletableFuture<?> restored = Concurrently.start(() -> {
@@ -194,10 +202,11 @@ final class Isolation {
                 SinkReceivers receivers = new SinkReceivers(json -> {})) {
             for (SinkTables.Sink sink : SinkTables.create(pool.members(), broker, receivers)) {
                 Workload put = Workload.forOperation(Workload.PUT, sink.change(OTHER));
-                Load load = Load.paced(
-                        Comparison.MOST_CONNECTIONS, size.measured().plus(lead).plus(lead), SINK_WRITES_PER_SECOND);
-                send(put, load);
-                beside("500 writes/s to another table, sink: " + sink.name(), put, load);
+                send(put, paced(size.steady()));
+                beside(
+                        "500 writes/s to another table, sink: " + sink.name(),
+                        put,
+                        paced(size.measured().plus(lead).plus(lead)));
                 receivers.check();
             }
         }
@@ -229,13 +238,19 @@ final class Isolation {
 
     /** Measures the client beside a load. */
     private void beside(String scenario, Workload workload, Load load) throws IOException {
-        CompletableFuture<LoadGenerator.Result> loading = Concurrently.start(() -> send(workload, load));
+        LongAdder successes = new LongAdder();
+        LoadGenerator generator = generator(workload);
+        generator.onSuccess(number -> successes.increment());
+        CompletableFuture<LoadGenerator.Result> loading = Concurrently.start(() -> generator.run(load));
         LockSupport.parkNanos(lead.toNanos());
+        long startNanos = System.nanoTime();
+        successes.reset();
         SmallClient.Result measured = client.measure(size.measured());
+        double perSecond = successes.sum() / ((System.nanoTime() - startNanos) / 1e9);
         LoadGenerator.Result other = loading.join();
         String work = format(
                 "%,.0f/s, p99 %,.0f ms, %,d throttled",
-                other.perSecond(), IsolationReport.p99(other.latencies()), other.refused());
+                perSecond, IsolationReport.p99(other.latencies()), other.refused());
         report.add(scenario, LOAD_TARGET, measured, work);
     }
 
@@ -259,8 +274,8 @@ final class Isolation {
         });
     }
 
-    private RandomItems jobTable(String name) throws IOException {
-        RandomItems table = new RandomItems(name, size.items().getFirst());
+    private RandomItems jobTable() throws IOException {
+        RandomItems table = new RandomItems("jobs", size.items().getFirst());
         if (!loaded.contains(table)) {
             new DatasetLoader(pool.target()).create(table.keys());
             fill(table);
@@ -274,13 +289,20 @@ final class Isolation {
         loaded.add(table);
     }
 
+    private static Load paced(Duration duration) {
+        return Load.paced(Comparison.MOST_CONNECTIONS, duration, SINK_WRITES_PER_SECOND);
+    }
+
     private Load closed(int connections) {
         return Load.closed(connections, size.measured().plus(lead).plus(lead));
     }
 
     private LoadGenerator.Result send(Workload workload, Load load) throws IOException {
-        return new LoadGenerator(this::members, workload.countingErrors(), System.nanoTime() / 1_000 % 1_000_000_000)
-                .run(load);
+        return generator(workload).run(load);
+    }
+
+    private LoadGenerator generator(Workload workload) {
+        return new LoadGenerator(this::members, workload.countingErrors(), System.nanoTime() / 1_000 % 1_000_000_000);
     }
 
     private List<InetSocketAddress> members() {

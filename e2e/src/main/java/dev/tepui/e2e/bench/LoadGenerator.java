@@ -35,6 +35,7 @@ final class LoadGenerator {
     private final Requests requests;
     private long next;
     private LongConsumer onSuccess = number -> {};
+    private Duration unrecorded = Duration.ZERO;
 
     /** Starts with request number {@code first}. */
     LoadGenerator(InetSocketAddress address, Requests requests, long first) {
@@ -51,6 +52,12 @@ final class LoadGenerator {
     /** Sets the listener that gets the number of each successful request, as soon as its response has arrived. */
     void onSuccess(LongConsumer listener) {
         onSuccess = listener;
+    }
+
+    /** Omits the latencies of the first requests of a run, during which the server still sets up the connections. */
+    LoadGenerator recordingAfter(Duration start) {
+        unrecorded = start;
+        return this;
     }
 
     /**
@@ -244,7 +251,9 @@ final class LoadGenerator {
             if (nanos > LONGEST.toNanos()) {
                 throw new IOException(address + " took longer than " + LONGEST);
             }
-            latencies.recordValue(TimeUnit.NANOSECONDS.toMicros(nanos));
+            if (connection.since() - started >= unrecorded.toNanos()) {
+                latencies.recordValue(TimeUnit.NANOSECONDS.toMicros(nanos));
+            }
             onSuccess.accept(connection.number());
         }
 

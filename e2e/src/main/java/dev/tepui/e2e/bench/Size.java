@@ -138,11 +138,11 @@ record Size(
     /** A small client beside other work. The items are those of the tables of jobs, and of the large table. */
     static final Size ISOLATION = new Size(
             Subject.ISOLATION,
-            new WarmUp(Duration.ofSeconds(15), Duration.ofSeconds(60)),
+            new WarmUp(Duration.ofSeconds(15), Duration.ofSeconds(45)),
             Duration.ofSeconds(20),
-            Duration.ofSeconds(10),
+            Duration.ofSeconds(8),
             List.of(2_100),
-            List.of(100_000L, 1_000_000L));
+            List.of(100_000L, 700_000L));
 
     /** Smoke test of {@link #ISOLATION}. */
     static final Size ISOLATION_SMOKE = new Size(Subject.ISOLATION, NEXT_TO_NOTHING, BLINK, List.of(1_000L));

@@ -19,6 +19,9 @@ final class SmallClient {
     private static final double WRITES_PER_SECOND = 100;
     private static final int CONNECTIONS = 60;
 
+    /** An application keeps its connections open, but each measurement opens new ones. */
+    private static final Duration CONNECTING = Duration.ofMillis(400);
+
     /**
      * The result of a measurement.
      *
@@ -61,6 +64,9 @@ final class SmallClient {
     private static LoadGenerator.Result send(
             List<InetSocketAddress> members, Workload workload, Load load, BooleanSupplier finished)
             throws IOException {
-        return new LoadGenerator(() -> members, workload.countingErrors(), 0).runUntil(load, finished);
+        boolean isLong = load.interval().multipliedBy(load.atMost()).compareTo(CONNECTING.multipliedBy(10)) > 0;
+        return new LoadGenerator(() -> members, workload.countingErrors(), 0)
+                .recordingAfter(isLong ? CONNECTING : Duration.ZERO)
+                .runUntil(load, finished);
     }
 }
