@@ -2,6 +2,8 @@ package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
@@ -16,8 +18,12 @@ import java.util.function.Supplier;
 final class ExportingSnapshotStorage extends LocalSnapshotStorage {
     private static final AtomicLong EXPORTS = new AtomicLong();
 
+    /** The directory in which JRaft assembles a snapshot. */
+    private static final String INCOMING = "temp";
+
     private final JRaftStateMachine machine;
     private final Path exports;
+    private final Path incoming;
     private final RaftOptions raftOptions;
     private final Endpoint endpoint;
     private final Sources sources;
@@ -28,6 +34,7 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
         this.machine = sources.machine();
         this.sources = sources;
         this.exports = exports;
+        this.incoming = directory.resolve(INCOMING).resolve(SavedPosition.STATE);
         this.raftOptions = raftOptions;
         this.endpoint = endpoint;
         setServerAddr(endpoint);
@@ -47,6 +54,15 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
     GroupExport export(SnapshotMeta meta) {
         Path directory = exports.resolve(machine.group() + "-" + EXPORTS.incrementAndGet());
         return new GroupExport(sources, directory, raftOptions, meta);
+    }
+
+    @Override
+    public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
+        SnapshotCopier copier = super.startToCopyFrom(uri, options);
+        if (copier != null) {
+            SnapshotWriteback.start(copier, incoming);
+        }
+        return copier;
     }
 
     @Override
