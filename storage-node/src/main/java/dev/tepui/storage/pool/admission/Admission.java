@@ -21,9 +21,12 @@ public final class Admission {
     public static final long WAIT_MAX_MILLIS = 1_000;
 
     static final long INTERVAL_MILLIS = 100;
+    static final long ROUNDS_PER_INTERVAL = INTERVAL_MILLIS / Pace.ROUND_MILLIS;
 
-    private static final long WAIT_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MILLIS);
+    static final long WAIT_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MILLIS);
+
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);
+    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(Pace.ROUND_MILLIS);
 
     /**
      * The state of a gate, for metrics.
@@ -36,6 +39,7 @@ public final class Admission {
     private static final class State {
         private final FairQueue queue = new FairQueue();
         private final Window window;
+        private final Pace pace;
         private final Delays delays;
         private final LatencyHistogram waits = new LatencyHistogram();
 
@@ -46,7 +50,13 @@ public final class Admission {
 
         State(Gate gate, int cpus) {
             window = new Window(gate, cpus);
+            pace = new Pace(gate);
             delays = new Delays(gate);
+        }
+
+        boolean hasRoom() {
+            // A light table that has overflowed its own window must catch up, or it would wait from then on.
+            return window.hasRoom() && (pace.hasRoom() || queue.hasLightRequests());
         }
     }
 
@@ -54,15 +64,23 @@ public final class Admission {
     private final BackgroundBudget budget;
     private final Map<Gate, State> gates = new EnumMap<>(Gate.class);
     private final TableUsage usage = new TableUsage();
-    private long intervalStartNanos;
+    private final long originNanos;
+    private long round;
     private boolean hasTimer;
+
+    // Written by the timer.
+    private volatile long sampledNanos;
+    private volatile boolean isLoadHigh;
+
+    private volatile boolean hasLightTables;
     private long rejected;
 
     /** Creates the admission of a member that has this many CPUs. */
     public Admission(Timing timing, int cpus) {
         this.timing = timing;
         this.budget = new BackgroundBudget(timing, cpus);
-        this.intervalStartNanos = timing.nowNanos();
+        this.originNanos = timing.nowNanos();
+        this.sampledNanos = originNanos;
         for (Gate gate : Gate.values()) {
             gates.put(gate, new State(gate, cpus));
         }
@@ -85,10 +103,9 @@ public final class Admission {
         boolean needsTimer = false;
         synchronized (this) {
             advance(now);
-            usage.charge(ticket);
-            ticket.isLight &= !state.queue.hasRequestsOf(demand.table());
+            usage.charge(ticket, state.queue.hasRequestsOf(demand.table()));
             ticket.overtakes = ticket.isLight && state.window.hasRoomToOvertake();
-            isAdmitted = ticket.overtakes || state.queue.isEmpty() && state.window.hasRoom();
+            isAdmitted = ticket.overtakes || state.queue.isEmpty() && state.hasRoom();
             if (isAdmitted) {
                 admit(state, ticket, now);
             } else {
@@ -101,7 +118,7 @@ public final class Admission {
             ticket.decided.complete(ticket);
         } else {
             if (needsTimer) {
-                timing.schedule(this::onTimer, INTERVAL_MILLIS);
+                startTimer();
             }
             notifyCallers(state);
         }
@@ -148,20 +165,30 @@ public final class Admission {
         return states;
     }
 
+    /** The timer runs at the start of each round while requests wait. */
+    private void startTimer() {
+        long sinceRoundNanos = Math.floorMod(timing.nowNanos() - originNanos, ROUND_NANOS);
+        timing.schedule(this::onTimer, Pace.ROUND_MILLIS - TimeUnit.NANOSECONDS.toMillis(sinceRoundNanos));
+    }
+
     private void onTimer() {
         long now = timing.nowNanos();
+        if (now - sampledNanos >= INTERVAL_NANOS) {
+            sampledNanos = now;
+            isLoadHigh = hasLightTables && timing.cpuLoad() > Pace.CPU_LOAD_MAX;
+        }
         boolean needsTimer;
         synchronized (this) {
             advance(now);
             for (State state : gates.values()) {
                 admitWaiting(state, now);
-                state.queue.expire(now - WAIT_MAX_NANOS, expired -> reject(state, expired, now));
+                state.queue.expire(now, expired -> reject(state, expired, now));
             }
             hasTimer = hasWaitingRequests();
             needsTimer = hasTimer;
         }
         if (needsTimer) {
-            timing.schedule(this::onTimer, INTERVAL_MILLIS);
+            startTimer();
         }
         gates.values().forEach(this::notifyCallers);
     }
@@ -171,7 +198,7 @@ public final class Admission {
     }
 
     private void admitWaiting(State state, long now) {
-        while (!state.queue.isEmpty() && state.window.hasRoom()) {
+        while (!state.queue.isEmpty() && state.hasRoom()) {
             Ticket ticket = state.queue.poll(now);
             admit(state, ticket, now);
             state.decided.add(ticket);
@@ -181,6 +208,9 @@ public final class Admission {
     private void admit(State state, Ticket ticket, long now) {
         ticket.admittedNanos = now;
         state.window.add(ticket);
+        if (!ticket.overtakes) {
+            state.pace.add(ticket);
+        }
         state.waits.record(Math.max(0, now - ticket.arrivedNanos));
         if (ticket.gate != Gate.READERS) {
             budget.recordRequest(now);
@@ -193,21 +223,34 @@ public final class Admission {
         state.decided.add(ticket);
     }
 
-    /** Ends the interval if it is over. No timer does this, so an idle member does nothing. */
+    /** Ends the round and the interval if they are over. No timer does this, so an idle member does nothing. */
     private void advance(long now) {
-        long elapsed = (now - intervalStartNanos) / INTERVAL_NANOS;
-        if (elapsed <= 0) {
+        long rounds = (now - originNanos) / ROUND_NANOS - round;
+        if (rounds <= 0) {
             return;
         }
-        intervalStartNanos += elapsed * INTERVAL_NANOS;
-        boolean wasCalm = !budget.wasBusy() && gates.values().stream().noneMatch(state -> state.window.wasBusy());
+        long intervals = (round + rounds) / ROUNDS_PER_INTERVAL - round / ROUNDS_PER_INTERVAL;
+        round += rounds;
+        if (intervals > 0) {
+            adapt(intervals);
+        }
+        gates.values().forEach(state -> state.pace.startRound(rounds));
+    }
+
+    private void adapt(long elapsed) {
+        // The timer samples the load only while requests wait.
+        boolean areCpusBusy = hasTimer && isLoadHigh;
+        boolean wasCalm =
+                !areCpusBusy && !budget.wasBusy() && gates.values().stream().noneMatch(state -> state.window.wasBusy());
         Delays.Summary delays = Delays.Summary.NONE;
         for (State state : gates.values()) {
             delays = delays.and(state.delays.advance(wasCalm));
         }
         for (State state : gates.values()) {
+            state.pace.advance(elapsed, delays, areCpusBusy);
             state.window.advance(elapsed, delays.lightDelay());
         }
+        hasLightTables = delays.lightDelay() > 0;
         usage.advance(elapsed);
         budget.advance(elapsed, delays, hasWaitingRequests());
     }

@@ -19,9 +19,6 @@ public final class BackgroundBudget {
 
     private static final double GROWTH = 1.1;
 
-    /** The budget shrinks if more than one in this many requests is late. */
-    private static final int LATE_ONE_IN = 20;
-
     /** Short work, such as a step on a small table, does not wait. */
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -157,7 +154,7 @@ public final class BackgroundBudget {
 
     /** Ends some intervals and adapts the budget. */
     synchronized void advance(long elapsed, Delays.Summary delays, boolean hasWaitingRequests) {
-        boolean isLate = hasWaitingRequests || LATE_ONE_IN * delays.late() > delays.requests();
+        boolean isLate = hasWaitingRequests || delays.areManyLate();
         cpus = Math.clamp(isLate ? cpus / 2 : cpus * Math.pow(GROWTH, elapsed), FLOOR_CPUS, ceilingCpus);
         wasUsed = false;
     }

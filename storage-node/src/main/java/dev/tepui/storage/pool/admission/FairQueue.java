@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +25,11 @@ final class FairQueue {
 
     private static final long QUANTUM = 200;
     private static final int HOT_KEY_REQUESTS_MIN = 8;
+    private static final long JITTER_NANOS = Admission.WAIT_MAX_NANOS / 4;
+    private static final long WAIT_MIN_NANOS = Admission.WAIT_MAX_NANOS - JITTER_NANOS;
+
+    /** Its multiples spread evenly over the unit interval. */
+    private static final double GOLDEN_RATIO = 0.618034;
 
     /** The requests of one table. */
     private static final class TableQueue {
@@ -43,7 +50,12 @@ final class FairQueue {
     /** The tables that have requests. */
     private final Deque<TableQueue> turns = new ArrayDeque<>();
 
+    /** All requests, the oldest first. */
+    private final Set<Ticket> arrivals = new LinkedHashSet<>();
+
     private long heapBytes;
+    private int light;
+    private double jitter;
 
     boolean isEmpty() {
         return turns.isEmpty();
@@ -54,8 +66,12 @@ final class FairQueue {
         return queue != null && queue.size > 0;
     }
 
+    boolean hasLightRequests() {
+        return light > 0;
+    }
+
     int size() {
-        return turns.stream().mapToInt(queue -> queue.size).sum();
+        return arrivals.size();
     }
 
     /** Adds a request, and rejects requests of the table with the most while they hold too much memory. */
@@ -69,6 +85,10 @@ final class FairQueue {
                 .computeIfAbsent(ticket.demand.key(), key -> new ArrayDeque<>(2))
                 .addLast(ticket);
         count(queue, ticket, 1);
+        // Requests that have arrived together must not be rejected together, or their retries would stay a burst.
+        jitter = (jitter + GOLDEN_RATIO) % 1;
+        ticket.deadlineNanos = ticket.arrivedNanos + WAIT_MIN_NANOS + (long) (jitter * JITTER_NANOS);
+        arrivals.add(ticket);
         while (heapBytes > HEAP_MAX_BYTES) {
             TableQueue largest = Collections.max(turns, Comparator.comparingLong(table -> table.heapBytes));
             Deque<Ticket> longest =
@@ -110,15 +130,18 @@ final class FairQueue {
         }
     }
 
-    /** Rejects the requests that arrived before a time. */
-    void expire(long beforeNanos, Consumer<Ticket> rejected) {
-        for (TableQueue queue : List.copyOf(turns)) {
-            for (Deque<Ticket> key : List.copyOf(queue.keys.values())) {
-                Rejection cause = cause(queue, key, Rejection.TIMEOUT);
-                while (!key.isEmpty() && key.getFirst().arrivedNanos - beforeNanos <= 0) {
-                    rejected.accept(reject(queue, key.removeFirst(), cause));
-                }
-            }
+    /** Rejects the requests whose deadline has passed. */
+    void expire(long nowNanos, Consumer<Ticket> rejected) {
+        List<Ticket> due = arrivals.stream()
+                .takeWhile(ticket -> nowNanos - ticket.arrivedNanos >= WAIT_MIN_NANOS)
+                .filter(ticket -> ticket.deadlineNanos - nowNanos <= 0)
+                .toList();
+        for (Ticket ticket : due) {
+            TableQueue queue = tables.get(ticket.demand.table());
+            Deque<Ticket> key = queue.keys.get(ticket.demand.key());
+            Rejection cause = cause(queue, key, Rejection.TIMEOUT);
+            key.remove(ticket);
+            rejected.accept(reject(queue, ticket, cause));
         }
     }
 
@@ -137,6 +160,7 @@ final class FairQueue {
 
     private void onRemoved(TableQueue queue, Ticket ticket) {
         count(queue, ticket, -1);
+        arrivals.remove(ticket);
         if (queue.keys.get(ticket.demand.key()).isEmpty()) {
             queue.keys.remove(ticket.demand.key());
         }
@@ -150,6 +174,7 @@ final class FairQueue {
 
     private void count(TableQueue queue, Ticket ticket, int sign) {
         queue.size += sign;
+        light += ticket.asksLittle ? sign : 0;
         queue.heapBytes += (long) sign * ticket.heapBytes();
         heapBytes += (long) sign * ticket.heapBytes();
     }

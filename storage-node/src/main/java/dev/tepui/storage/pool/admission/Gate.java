@@ -39,6 +39,11 @@ public enum Gate {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Whether the gate is on the member that receives a request, which has then cost other members nothing. */
+    boolean isEntry() {
+        return this == READS || this == WRITES;
+    }
+
     /** The cost that may always be in flight, because a slow disk or a cold JVM looks like overload. */
     long floor() {
         return floor;

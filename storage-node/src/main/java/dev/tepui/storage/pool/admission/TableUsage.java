@@ -18,22 +18,48 @@ final class TableUsage {
     private static final class Usage {
         private double cost;
 
+        /** The key with most of the cost, if there is one, and its lead over all others together (Boyer-Moore). */
+        private int topKey;
+
+        private double lead;
+
         /** Has a kind once a request of it has succeeded. */
         private final Map<Demand.Kind, Long> estimates = new EnumMap<>(Demand.Kind.class);
+
+        void add(int key, double amount) {
+            cost = Math.max(1, cost + amount);
+            lead += key == topKey ? amount : -amount;
+            if (lead < 0) {
+                topKey = key;
+                lead = -lead;
+            }
+        }
+
+        /** Whether another key asks for much more than the rest of the table. */
+        boolean isBesideHotKey(int key) {
+            double rest = (cost - lead) / 2;
+            return key != topKey && LIGHT_FACTOR * rest <= cost - rest;
+        }
     }
 
     private final Map<Integer, Usage> tables = new HashMap<>();
     private double heaviest;
 
-    /** Charges a request that has arrived. Sets its cost, and whether its table is light. */
-    void charge(Ticket ticket) {
+    /**
+     * Charges a request that has arrived. Sets its cost, and whether it is light.
+     *
+     * @param isWaiting whether requests of the table wait; it would then ask for more if it could
+     */
+    void charge(Ticket ticket, boolean isWaiting) {
         Demand demand = ticket.demand;
         Usage usage = tables.computeIfAbsent(demand.table(), table -> new Usage());
         Long estimate = usage.estimates.get(demand.kind());
         ticket.cost = estimate == null ? demand.cost() : estimate;
-        usage.cost += ticket.cost;
+        usage.add(demand.key(), ticket.cost);
         heaviest = Math.max(heaviest, usage.cost);
-        ticket.isLight = LIGHT_FACTOR * usage.cost <= heaviest;
+        boolean isBesideHotKey = usage.isBesideHotKey(demand.key());
+        ticket.asksLittle = isBesideHotKey || LIGHT_FACTOR * usage.cost <= heaviest;
+        ticket.isLight = isBesideHotKey || ticket.asksLittle && !isWaiting;
     }
 
     /** Corrects the charge and the estimate with what a successful request has read. */
@@ -43,7 +69,7 @@ final class TableUsage {
             long cost = Costs.ofRead(1, ticket.servedBytes);
             usage.estimates.merge(
                     ticket.demand.kind(), cost, (known, latest) -> Math.round(known + CORRECTION * (latest - known)));
-            usage.cost = Math.max(1, usage.cost + cost - ticket.cost);
+            usage.add(ticket.demand.key(), cost - ticket.cost);
         }
     }
 
@@ -53,6 +79,7 @@ final class TableUsage {
         heaviest = 0;
         for (Usage usage : tables.values()) {
             usage.cost *= decay;
+            usage.lead *= decay;
             heaviest = Math.max(heaviest, usage.cost);
         }
         tables.values().removeIf(usage -> usage.cost < 1);

@@ -19,8 +19,10 @@ public final class Ticket {
 
     // Written under the lock of the admission, before the decision is published.
     long cost;
+    long deadlineNanos;
     long admittedNanos;
     long interval;
+    boolean asksLittle;
     boolean isLight;
     boolean overtakes;
     Rejection rejection;

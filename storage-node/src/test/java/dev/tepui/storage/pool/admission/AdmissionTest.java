@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.pool.admission.SimulatedMember.Client;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -104,15 +106,102 @@ class AdmissionTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void shouldKeepSomeCpuIdleOnlyWhileALightTableIsLate(long seed) {
+        SimulatedMember member = new SimulatedMember(Gate.READS, seed);
+        member.slowDown(3);
+        Client light = member.reader(1).openLoop(200);
+        member.measure(0, MEASURED_MILLIS);
+
+        Client scans = member.client(n -> Demand.of(Demand.Kind.SCAN, 2))
+                .reading(1_000_000)
+                .closedLoop(8);
+        member.measure(30_000, MEASURED_MILLIS);
+        assertThat(scans.share()).isBetween(0.5, Pace.CPU_LOAD_MAX);
+        assertThat(scans.rejections()).isEmpty();
+
+        light.stop();
+        member.measure(ADAPTED_MILLIS, MEASURED_MILLIS);
+        assertThat(scans.share()).isGreaterThan(0.95);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldLetALightTableCatchUpAfterAStall(long seed) {
+        SimulatedMember member = new SimulatedMember(Gate.WRITES, seed);
+        member.slowDown(5);
+        Client light = member.writer(1, 1).openLoop(200);
+        member.reader(3).through(Gate.READS).openLoop(100);
+        member.measure(0, MEASURED_MILLIS);
+        Client flood = member.writer(2, 1).closedLoop(1_500);
+        // Another process takes half of the CPU, so the pace stays at its minimum.
+        for (int millis = 0; millis < 20_000; millis += 2) {
+            member.time.schedule(() -> member.occupy(1_000), millis);
+        }
+        member.time.pass(10_000);
+
+        member.occupy(500_000);
+        member.measure(5_000, MEASURED_MILLIS);
+
+        assertThat(light.rejections()).isEmpty();
+        assertThat(light.p99Millis()).isLessThan(100);
+        assertThat(flood.share())
+                .as("a heavy table is slowed down, not starved")
+                .isGreaterThan(0.1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNotThrottleForALightTableThatIsAlwaysSlower(long seed) {
+        SimulatedMember member = new SimulatedMember(Gate.READS, seed);
+        member.slowDown(5);
+        Client heavy = member.reader(1).openLoop(4_000);
+        member.measure(0, MEASURED_MILLIS);
+
+        member.reader(2).withLatency(10).openLoop(50);
+        member.measure(60_000, MEASURED_MILLIS);
+
+        assertThat(heavy.rejections()).isEmpty();
+        assertThat(heavy.p99Millis()).isLessThan(10);
+    }
+
+    @Test
+    void shouldSpreadTheRejectionsOfABurst() {
+        SimulatedMember member = new SimulatedMember(Gate.WRITES, 1);
+        List<Long> rejectedMillis = new ArrayList<>();
+        long startMillis = member.time.nowMillis();
+        for (int i = 0; i < 400; i++) {
+            member.admission
+                    .enter(Gate.WRITES, SimulatedMember.write(1, i, 10_000))
+                    .thenAccept(ticket -> {
+                        if (ticket.rejection() != null) {
+                            rejectedMillis.add(member.time.nowMillis() - startMillis);
+                        }
+                    });
+        }
+
+        member.time.pass(Admission.WAIT_MAX_MILLIS);
+
+        assertThat(member.state().waiting()).isZero();
+        assertThat(rejectedMillis)
+                .hasSizeGreaterThan(390)
+                .allSatisfy(millis -> assertThat(Collections.frequency(rejectedMillis, millis))
+                        .isLessThan(20));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
     void shouldThrottleOnlyTheHotKeyAndNotAskForMoreMembers(long seed) {
         SimulatedMember member = new SimulatedMember(Gate.PROPOSALS, seed);
         Client others = member.writer(1, 1).openLoop(500);
+        member.measure(0, MEASURED_MILLIS);
+        long aloneMillis = others.p99Millis();
+
         Client hot = member.client(n -> SimulatedMember.write(1, 1 << 16, 1)).openLoop(2 * CAPACITY);
 
         member.measure(ADAPTED_MILLIS, MEASURED_MILLIS);
 
         assertThat(others.rejections()).isEmpty();
-        assertThat(others.p99Millis()).isLessThan(50);
+        assertThat(others.p99Millis()).isLessThanOrEqualTo(3 * aloneMillis + 3);
         assertThat(hot.rejections()).containsOnlyKeys(Rejection.HOT_KEY);
         assertThat(member.admission.rejected()).isZero();
     }
@@ -121,8 +210,7 @@ class AdmissionTest {
     @MethodSource("seeds")
     void shouldNotLetScansStarveTheKeysOfTheirTable(long seed) {
         SimulatedMember member = new SimulatedMember(Gate.READS, seed);
-        Client keys =
-                member.client(n -> Demand.ofGet(new ItemKey(1, n, null), 1)).openLoop(500);
+        Client keys = member.reader(1).openLoop(500);
         member.client(n -> Demand.of(Demand.Kind.SCAN, 1)).reading(1_000_000).closedLoop(500);
 
         member.measure(ADAPTED_MILLIS, MEASURED_MILLIS);
@@ -170,14 +258,14 @@ class AdmissionTest {
                 .enter(Gate.WRITES, SimulatedMember.write(1, 0, 10_000))
                 .join();
 
-        CompletableFuture<Ticket> next = member.admission.enter(Gate.WRITES, SimulatedMember.write(1, 1, 1));
+        CompletableFuture<Ticket> next = member.admission.enter(Gate.WRITES, SimulatedMember.write(1, 0, 1));
         assertThat(next).isNotDone();
         member.time.pass(Window.INTERVALS * Admission.INTERVAL_MILLIS);
         assertThat(next).isCompletedWithValueMatching(ticket -> ticket.rejection() == null);
 
         stalled.release();
         member.admission.enter(Gate.WRITES, SimulatedMember.write(1, 0, 10_000));
-        assertThat(member.admission.enter(Gate.WRITES, SimulatedMember.write(1, 1, 1)))
+        assertThat(member.admission.enter(Gate.WRITES, SimulatedMember.write(1, 0, 1)))
                 .as("the late release has made no room")
                 .isNotDone();
     }

@@ -21,7 +21,9 @@ final class SimulatedMember {
         private final Map<Rejection, Integer> rejections = new EnumMap<>(Rejection.class);
         private long servedCost;
         private long timeoutMillis = Long.MAX_VALUE;
+        private Gate gate = SimulatedMember.this.gate;
         private long readBytes;
+        private long baseMillis = BASE_MILLIS;
         private int sent;
         private boolean isStopped;
 
@@ -71,6 +73,18 @@ final class SimulatedMember {
             return this;
         }
 
+        /** Sends the requests through another gate than the member's. */
+        Client through(Gate other) {
+            gate = other;
+            return this;
+        }
+
+        /** Sets the latency apart from the CPU. */
+        Client withLatency(long millis) {
+            baseMillis = millis;
+            return this;
+        }
+
         private void send(Runnable next) {
             long sentMillis = time.nowMillis();
             Demand demand = demands.apply(sent++);
@@ -89,7 +103,7 @@ final class SimulatedMember {
 
         private void execute(Ticket ticket, long sentMillis, Runnable next) {
             long cost = readBytes > 0 ? Costs.ofRead(1, readBytes) : ticket.demand.cost();
-            busyUntilMicros = Math.max(busyUntilMicros, 1_000 * time.nowMillis()) + slowdown * cost;
+            occupy(slowdown * cost);
             Runnable end = () -> {
                 long latency = time.nowMillis() - sentMillis;
                 if (latency <= timeoutMillis) {
@@ -100,7 +114,7 @@ final class SimulatedMember {
                 ticket.release();
                 next.run();
             };
-            time.schedule(end, busyUntilMicros / 1_000 - time.nowMillis() + BASE_MILLIS);
+            time.schedule(end, busyUntilMicros / 1_000 - time.nowMillis() + baseMillis);
         }
 
         void stop() {
@@ -121,8 +135,33 @@ final class SimulatedMember {
         }
     }
 
+    /** The virtual time, and the load of the simulated CPU. */
+    private final class CpuTiming implements Timing {
+        private long sampledMillis;
+        private long sampledMicros;
+
+        @Override
+        public long nowMillis() {
+            return time.nowMillis();
+        }
+
+        @Override
+        public double cpuLoad() {
+            long doneMicros = workMicros - Math.max(0, busyUntilMicros - 1_000 * nowMillis());
+            double load = (doneMicros - sampledMicros) / (1_000.0 * (nowMillis() - sampledMillis));
+            sampledMillis = nowMillis();
+            sampledMicros = doneMicros;
+            return load;
+        }
+
+        @Override
+        public void schedule(Runnable task, long delayMillis) {
+            time.schedule(task, delayMillis);
+        }
+    }
+
     final VirtualTime time = new VirtualTime();
-    final Admission admission = new Admission(time, 1);
+    final Admission admission = new Admission(new CpuTiming(), 1);
 
     private final Gate gate;
     private final Random random;
@@ -132,6 +171,7 @@ final class SimulatedMember {
     private int slowdown = 1;
 
     private long busyUntilMicros;
+    private long workMicros;
     private long measuredMillis;
 
     SimulatedMember(Gate gate, long seed) {
@@ -141,6 +181,17 @@ final class SimulatedMember {
 
     void slowDown(int factor) {
         slowdown = factor;
+    }
+
+    /** Queues work for the CPU. */
+    void occupy(long micros) {
+        busyUntilMicros = Math.max(busyUntilMicros, 1_000 * time.nowMillis()) + micros;
+        workMicros += micros;
+    }
+
+    /** Adds a client that reads random keys of a table. */
+    Client reader(int table) {
+        return client(n -> Demand.ofGet(new ItemKey(table, random.nextInt(1 << 16), null), 1));
     }
 
     /** Adds a client whose n-th request has the given demand. */
