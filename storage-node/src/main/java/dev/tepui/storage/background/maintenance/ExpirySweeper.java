@@ -52,6 +52,9 @@ public final class ExpirySweeper {
     private static final double URGENT_LAG_SECONDS = 300;
     private static final double URGENCY_MAX = 8;
 
+    /** Deleting an old item reads it from the disk, and also deletes its entry in the expiry index. */
+    private static final int COST_FACTOR = 4;
+
     /**
      * The sweeper's dependencies.
      *
@@ -204,10 +207,10 @@ public final class ExpirySweeper {
                         : deleteInBatches(turn, positions.subList(granted, positions.size())));
     }
 
-    /** Deleting an item also reads it. Expiry gains priority with its lag, because items keep expiring. */
+    /** Expiry gains priority with its lag, because items keep expiring. */
     private CompletionStage<Void> pay(int items, long lagSeconds) {
         double urgency = Math.clamp(1 + lagSeconds / URGENT_LAG_SECONDS, 1, URGENCY_MAX);
-        return parts.runner().budget().spend(Work.EXPIRY, Costs.ofWrite(2 * items, 0), urgency);
+        return parts.runner().budget().spend(Work.EXPIRY, Costs.ofWrite(COST_FACTOR * items, 0), urgency);
     }
 
     private CompletionStage<Void> delete(int group, Table table, long nowSeconds, List<Bytes> positions) {

@@ -22,7 +22,6 @@ public final class Admission {
 
     static final long INTERVAL_MILLIS = 100;
     static final long ROUNDS_PER_INTERVAL = INTERVAL_MILLIS / Pace.ROUND_MILLIS;
-
     static final long WAIT_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MILLIS);
 
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS);
@@ -55,8 +54,8 @@ public final class Admission {
         }
 
         boolean hasRoom() {
-            // A light table that has overflowed its own window must catch up, or it would wait from then on.
-            return window.hasRoom() && (pace.hasRoom() || queue.hasLightRequests());
+            // The pace holds up only the heaviest tables. A light table that has had to wait would never catch up.
+            return window.hasRoom() && (pace.hasRoom() || queue.hasUnpacedRequests());
         }
     }
 
@@ -110,6 +109,7 @@ public final class Admission {
                 admit(state, ticket, now);
             } else {
                 state.queue.add(ticket, evicted -> reject(state, evicted, now));
+                admitWaiting(state, now);
                 needsTimer = !hasTimer;
                 hasTimer = true;
             }

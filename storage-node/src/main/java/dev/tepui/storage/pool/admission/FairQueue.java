@@ -54,7 +54,7 @@ final class FairQueue {
     private final Set<Ticket> arrivals = new LinkedHashSet<>();
 
     private long heapBytes;
-    private int light;
+    private int unpaced;
     private double jitter;
 
     boolean isEmpty() {
@@ -66,8 +66,8 @@ final class FairQueue {
         return queue != null && queue.size > 0;
     }
 
-    boolean hasLightRequests() {
-        return light > 0;
+    boolean hasUnpacedRequests() {
+        return unpaced > 0;
     }
 
     int size() {
@@ -174,7 +174,7 @@ final class FairQueue {
 
     private void count(TableQueue queue, Ticket ticket, int sign) {
         queue.size += sign;
-        light += ticket.asksLittle ? sign : 0;
+        unpaced += ticket.isPaced ? 0 : sign;
         queue.heapBytes += (long) sign * ticket.heapBytes();
         heapBytes += (long) sign * ticket.heapBytes();
     }

@@ -9,6 +9,9 @@ final class TableUsage {
     /** A table is light if another one asks for this many times as much. */
     private static final int LIGHT_FACTOR = 4;
 
+    /** A table that is almost light must not be paced either, because it would then wait for every burst. */
+    private static final int UNPACED_FACTOR = 2;
+
     /** The share of the usage that remains after an interval. */
     private static final double DECAY = 0.9;
 
@@ -46,7 +49,7 @@ final class TableUsage {
     private double heaviest;
 
     /**
-     * Charges a request that has arrived. Sets its cost, and whether it is light.
+     * Charges a request that has arrived. Sets its cost, and whether it is light or paced.
      *
      * @param isWaiting whether requests of the table wait; it would then ask for more if it could
      */
@@ -58,8 +61,8 @@ final class TableUsage {
         usage.add(demand.key(), ticket.cost);
         heaviest = Math.max(heaviest, usage.cost);
         boolean isBesideHotKey = usage.isBesideHotKey(demand.key());
-        ticket.asksLittle = isBesideHotKey || LIGHT_FACTOR * usage.cost <= heaviest;
-        ticket.isLight = isBesideHotKey || ticket.asksLittle && !isWaiting;
+        ticket.isPaced = !isBesideHotKey && UNPACED_FACTOR * usage.cost > heaviest;
+        ticket.isLight = isBesideHotKey || !isWaiting && LIGHT_FACTOR * usage.cost <= heaviest;
     }
 
     /** Corrects the charge and the estimate with what a successful request has read. */

@@ -22,7 +22,7 @@ public final class Ticket {
     long deadlineNanos;
     long admittedNanos;
     long interval;
-    boolean asksLittle;
+    boolean isPaced;
     boolean isLight;
     boolean overtakes;
     Rejection rejection;

@@ -151,6 +151,25 @@ class AdmissionTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void shouldPaceOnlyTheHeaviestTable(long seed) {
+        SimulatedMember member = new SimulatedMember(Gate.WRITES, seed);
+        member.reader(3).through(Gate.READS).openLoop(100);
+        Client medium = member.writer(1, 1).openLoop(150);
+        member.measure(0, MEASURED_MILLIS);
+        Client heavy = member.writer(2, 1).closedLoop(100);
+        // Another process takes most of the CPU, in slices that make reads late.
+        for (int millis = 0; millis < 15_000; millis += 20) {
+            member.time.schedule(() -> member.occupy(15_000), millis);
+        }
+
+        member.measure(10_000, MEASURED_MILLIS);
+
+        assertThat(heavy.p99Millis()).isGreaterThan(100);
+        assertThat(medium.p99Millis()).isLessThan(heavy.p99Millis() / 3);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
     void shouldNotThrottleForALightTableThatIsAlwaysSlower(long seed) {
         SimulatedMember member = new SimulatedMember(Gate.READS, seed);
         member.slowDown(5);
