@@ -117,7 +117,7 @@ class ArchitectureTest {
     void shouldUseLibrariesOnlyInTheirAdapters() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".group..rocksdb", BASE + ".group.consensus.raft")
+                .resideOutsideOfPackages(BASE + ".group.store.rocksdb", BASE + ".group.consensus.raft")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.rocksdb.."));

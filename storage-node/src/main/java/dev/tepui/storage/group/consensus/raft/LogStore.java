@@ -3,7 +3,6 @@ package dev.tepui.storage.group.consensus.raft;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.encryption.KeyRing;
-import dev.tepui.storage.group.rocksdb.SteppedFiles;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import java.io.IOException;
@@ -214,14 +213,15 @@ final class LogStore implements AutoCloseable {
         return DBOptions.getDBOptionsFromProps(byName).setWalRecoveryMode(mode);
     }
 
-    private DBOptions databaseOptions() throws RocksDBException {
+    private DBOptions databaseOptions() {
         DBOptions options = own(recoveryOptions(WALRecoveryMode.PointInTimeRecovery));
         options.setCreateIfMissing(true);
         options.setCreateMissingColumnFamilies(true);
         // Keeps the stored state a consistent prefix of all writes, whichever family was flushed.
         options.setAtomicFlush(true);
         options.setMaxBackgroundJobs(2);
-        own(SteppedFiles.configure(options));
+        // A flush is written back in steps, so that its fsync does not delay those of the log.
+        options.setBytesPerSync(256 << 10).setStrictBytesPerSync(true);
         options.setDbWriteBufferSize(WRITE_BUFFERS_BYTES);
         options.setStatistics(statistics.counters());
         options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);

@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.store.rocksdb;
 
-import dev.tepui.storage.group.rocksdb.SteppedFiles;
 import dev.tepui.storage.group.store.Compactions;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -9,6 +8,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
+import org.rocksdb.Env;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
@@ -41,6 +41,7 @@ final class RocksTuning {
 
     private static final int CACHE_SHARD_BITS_DEFAULT = -1;
     static final long ARENA_BLOCK_BYTES = 256 * 1024;
+    private static final long SYNC_STEP_BYTES = 256 << 10;
     private static final long WRITE_STEP_BYTES = 128 << 10;
     private static final long REFILL_MICROS = 10_000;
 
@@ -81,13 +82,16 @@ final class RocksTuning {
         // Without a write-ahead log, flushing families one by one could leave a state that never existed.
         options.setAtomicFlush(true);
         options.setWriteBufferManager(handles.own(new WriteBufferManager(limits.writeBufferBytes(), cache)));
-        SstFileManager files = handles.own(SteppedFiles.configure(options));
+        SstFileManager files = handles.own(new SstFileManager(Env.getDefault()));
         if (limits.diskBytesMax() > 0) {
             files.setMaxAllowedSpaceUsage(limits.diskBytesMax());
         }
+        options.setSstFileManager(files);
         // One flush and one compaction: the node shares two cores with the requests.
         options.setMaxBackgroundJobs(2);
         options.setAvoidUnnecessaryBlockingIO(true);
+        // Writes back in small steps, so that the fsync at the end of a file does not stall the log's fsyncs.
+        options.setBytesPerSync(SYNC_STEP_BYTES).setStrictBytesPerSync(true);
         options.setRateLimiter(limiter);
         // A compaction computes without a pause until it has filled this buffer.
         options.setWritableFileMaxBufferSize(WRITE_STEP_BYTES);
@@ -142,7 +146,7 @@ final class RocksTuning {
 
     /** Writes an exported file back in small steps, like the store's own files. */
     static EnvOptions exportedWrites(NativeHandles handles) {
-        return handles.own(new EnvOptions()).setBytesPerSync(SteppedFiles.SYNC_STEP_BYTES);
+        return handles.own(new EnvOptions()).setBytesPerSync(SYNC_STEP_BYTES);
     }
 
     /** For files that are written to be ingested elsewhere: same blocks and filters, no cache. */
