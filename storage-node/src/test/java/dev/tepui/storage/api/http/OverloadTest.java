@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.admission.Gate;
-import dev.tepui.storage.pool.admission.Ticket;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -137,12 +136,12 @@ class OverloadTest {
 
     @Test
     void shouldServeAWaitingRequestWhenThereIsRoom() {
-        Ticket first = server.occupy(Gate.WRITES, "orders", 1);
+        Runnable makeRoom = server.occupy(Gate.WRITES, "orders", 2);
         CompletableFuture<HttpResponse<String>> response = call("PutItem", PUT);
-        server.awaitWaiting(Gate.WRITES, 1);
+        server.awaitWaiting(Gate.WRITES, 2);
         assertThat(server.call("DescribeTable", "{" + TABLE + "}").statusCode()).isEqualTo(200);
 
-        first.release();
+        makeRoom.run();
 
         assertThat(response.join().statusCode()).isEqualTo(200);
         assertThat(server.call("GetItem", GET).body()).contains(KEY);
@@ -173,12 +172,12 @@ class OverloadTest {
 
     @Test
     void shouldDropTheWriteOfAClientThatHasDisconnected() throws IOException {
-        Ticket first = server.occupy(Gate.WRITES, "orders", 1);
+        Runnable makeRoom = server.occupy(Gate.WRITES, "orders", 2);
         try (Socket socket = new Socket(server.uri().getHost(), server.port())) {
             String request = "POST / HTTP/1.1\r\nHost: db\r\nContent-Type: application/x-amz-json-1.0\r\n"
                     + "X-Amz-Target: DynamoDB_20120810.PutItem\r\nContent-Length: " + PUT.length() + "\r\n\r\n" + PUT;
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            server.awaitWaiting(Gate.WRITES, 1);
+            server.awaitWaiting(Gate.WRITES, 2);
             socket.shutdownOutput();
             assertThat(socket.getInputStream().read())
                     .as("the server has noticed")
@@ -187,7 +186,7 @@ class OverloadTest {
         // The event loop closes the socket first, and notifies the request in a later task.
         server.call("DescribeTable", "{" + TABLE + "}");
 
-        first.release();
+        makeRoom.run();
 
         await().untilAsserted(() -> assertThat(server.admissions()).containsExactly("disconnected orders"));
         assertThat(server.call("GetItem", GET).body()).isEqualTo("{}");

@@ -251,13 +251,16 @@ public final class TestServer implements AutoCloseable {
         return admission;
     }
 
-    /** Enters requests that never end, each of which fills the window. Returns the ticket of the first. */
-    public Ticket occupy(Gate gate, String table, int requests) {
+    /**
+     * Enters requests for different keys, each of which fills the window. A single one would count as a hot key, and
+     * other keys would overtake it. Returns an action that ends them, if none has been rejected.
+     */
+    public Runnable occupy(Gate gate, String table, int requests) {
         int number = pool().current().get(table).number();
         List<CompletableFuture<Ticket>> tickets = IntStream.range(0, requests)
                 .mapToObj(key -> admission().enter(gate, Demand.ofWrite(new ItemKey(number, key, null), 10_000, 0)))
                 .toList();
-        return tickets.getFirst().join();
+        return () -> tickets.forEach(ticket -> ticket.thenAccept(Ticket::release));
     }
 
     /** Waits until this many requests wait at a gate. */
