@@ -23,7 +23,10 @@ final class CpuLimit {
     /** Returns the CPU usage tracker of this process. */
     static CpuUsage ofThisProcess() {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new CpuUsage(() -> of(CGROUP, Runtime.getRuntime().availableProcessors()), system::getProcessCpuTime);
+        return new CpuUsage(
+                () -> of(CGROUP, Runtime.getRuntime().availableProcessors()),
+                system::getProcessCpuTime,
+                system::getCpuLoad);
     }
 
     /**

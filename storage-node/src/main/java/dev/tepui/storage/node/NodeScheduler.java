@@ -1,9 +1,7 @@
 package dev.tepui.storage.node;
 
-import com.sun.management.OperatingSystemMXBean;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.TaskMonitor;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,11 +35,6 @@ final class NodeScheduler implements Scheduler, AutoCloseable {
     @Override
     public long nowNanos() {
         return System.nanoTime();
-    }
-
-    @Override
-    public double cpuLoad() {
-        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
     }
 
     @Override

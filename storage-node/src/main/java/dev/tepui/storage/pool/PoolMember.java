@@ -6,6 +6,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.HnswCache;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.capacity.CapacityCoordinatorClient;
 import dev.tepui.storage.pool.capacity.Consumption;
 import dev.tepui.storage.pool.capacity.LocalTokenBuckets;
@@ -206,6 +207,8 @@ public final class PoolMember implements AutoCloseable {
                 parts.consensus().messenger(),
                 parts.placements()::poolVersion,
                 parts.scheduler(),
+                new Admission(
+                        parts.scheduler(), parts.cpus().count(), parts.cpus().load()),
                 readers,
                 searchers,
                 new RequestFactory(new SecureRandom(), this::epochMillis),

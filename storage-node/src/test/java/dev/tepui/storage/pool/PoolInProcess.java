@@ -122,7 +122,7 @@ final class PoolInProcess implements AutoCloseable {
                     time,
                     new LocalVectors.Storage(new VectorMemory(1 << 20), new HnswFiles(directory.hnsw(), null)),
                     new ResourcePressure.Volume(() -> 1L << 40, () -> 1L << 39, 0),
-                    new CpuUsage(() -> 1, () -> 0),
+                    new CpuUsage(() -> 1, () -> 0, () -> -1),
                     "local",
                     () -> pool != null && pool.readiness().ready()));
             splitting = new SplitCoordinator(

@@ -21,6 +21,7 @@ import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.Context;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
@@ -54,6 +55,9 @@ final class ApiExchanges implements AutoCloseable {
      */
     private static final int UNAUTHENTICATED_MAX_BYTES = 64 * 1024;
 
+    /** The response to a larger read is written on another thread, because it would occupy the loop for over 0.5 ms. */
+    private static final int INLINE_READ_MAX_BYTES = 128 << 10;
+
     /** The operations with large responses that change nothing, so that they can be throttled after they have run. */
     private static final Set<String> READS =
             Set.of("GetItem", "BatchGetItem", "TransactGetItems", "Query", "Scan", "SearchVectors", "GetRecords");
@@ -67,8 +71,10 @@ final class ApiExchanges implements AutoCloseable {
     private final HttpAccessAdapter visits;
     private final MultiRegionEndpoint multiRegion;
     private final ResponseSender sender;
+    private final ResponseBuffer reused = new ResponseBuffer();
     private Context context;
     private TicketReleases releases;
+    private WorkerExecutor writers;
 
     /** The number of operations in flight. Written only by the event loop. */
     private volatile int inFlight;
@@ -88,6 +94,7 @@ final class ApiExchanges implements AutoCloseable {
     void on(Context eventLoop) {
         context = eventLoop;
         releases = new TicketReleases(eventLoop.owner());
+        writers = eventLoop.owner().createSharedWorkerExecutor("response-writer", 1);
     }
 
     /** The number of operations in flight. Thread-safe. */
@@ -163,9 +170,9 @@ final class ApiExchanges implements AutoCloseable {
             sendTooLarge(request);
         } else {
             ApiError error = Dispatcher.toError(why, UNKNOWN, UNKNOWN);
-            sender.output().clear();
-            Dispatcher.write(sender.output(), error);
-            sender.sendOutput(request, RequestIds.next(), error.type().status(), MediaTypes.ofResponse(request));
+            reused.writeShort(out -> Dispatcher.write(out, error));
+            reused.compress(ResponseSender.acceptedBy(request));
+            sender.send(request, RequestIds.next(), error.type().status(), reused);
             observer.responded(UNKNOWN, null, error.type().shortName(), 0);
         }
         discardRest(request);
@@ -281,7 +288,7 @@ final class ApiExchanges implements AutoCloseable {
 
     @Override
     public void close() {
-        sender.close();
+        reused.close();
     }
 
     /** A complete request for an operation. */
@@ -300,8 +307,7 @@ final class ApiExchanges implements AutoCloseable {
 
         private RequestAdmission admission;
 
-        /** The part of the response that was charged while it was written. */
-        private long chargedBytes;
+        private ResponseBuffer buffer = reused;
 
         Exchange(
                 HttpServerRequest request,
@@ -358,7 +364,7 @@ final class ApiExchanges implements AutoCloseable {
             if (coding == null) {
                 throw ApiError.serialization("The content encoding of the request is not supported");
             }
-            byte[] bytes = body.unwrap(received, coding, sender.compression());
+            byte[] bytes = body.unwrap(received, coding, reused.compression());
             if (entry == null) {
                 throw Dispatcher.unknownOperation(request.getHeader(TARGET), bytes);
             }
@@ -376,22 +382,38 @@ final class ApiExchanges implements AutoCloseable {
         }
 
         private void finish(Operation.ResponseBody response, Throwable failure) {
-            changeInFlight(-1);
-            if (admission != null && admission.wasEvicted() && failure != null) {
-                rejectLater(Dispatcher.toError(failure, operation, requestId));
-                return;
+            ContentCoding.Preference accepted = ResponseSender.acceptedBy(request);
+            if (failure == null && admission != null && admission.readBytes() > INLINE_READ_MAX_BYTES) {
+                buffer = new ResponseBuffer();
+                writers.executeBlocking(() -> write(response, null, accepted), false)
+                        .onComplete(error -> end(() -> send(error), true), broken -> finish(null, broken))
+                        .onComplete(sent -> buffer.close());
+            } else if (failure instanceof RequestBody.TooLargeException) {
+                end(this::rejectAsTooLarge, false);
+            } else {
+                ApiError error = failure == null ? null : Dispatcher.toError(failure, operation, requestId);
+                if (error != null && admission != null && admission.wasEvicted()) {
+                    rejectLater(error, accepted);
+                } else {
+                    end(() -> send(write(response, error, accepted)), error == null);
+                }
             }
+        }
+
+        private void end(Runnable response, boolean hasSucceeded) {
+            changeInFlight(-1);
             try {
-                send(response, failure);
+                response.run();
             } finally {
                 if (admission != null) {
-                    admission.end(failure == null, releases);
+                    admission.end(hasSucceeded, releases);
                 }
             }
         }
 
         /** Frees the request at once. The delay keeps a client that retries immediately from using the member. */
-        private void rejectLater(ApiError error) {
+        private void rejectLater(ApiError error, ContentCoding.Preference accepted) {
+            changeInFlight(-1);
             String table = call.table();
             visit.audit(call, requestId, error);
             call = null;
@@ -399,20 +421,18 @@ final class ApiExchanges implements AutoCloseable {
             body.memory().release();
             long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             context.owner().setTimer(Math.max(1, Admission.WAIT_MAX_MILLIS - waitedMillis), timer -> {
-                write(null, error);
+                write(null, error, accepted);
                 deliver(error, table);
             });
         }
 
-        private void send(Operation.ResponseBody response, Throwable failure) {
-            if (failure instanceof RequestBody.TooLargeException) {
-                body.memory().release();
-                sendTooLarge(request);
-                connection.operationEnds(System.nanoTime());
-                return;
-            }
-            ApiError error =
-                    write(response, failure == null ? null : Dispatcher.toError(failure, operation, requestId));
+        private void rejectAsTooLarge() {
+            body.memory().release();
+            sendTooLarge(request);
+            connection.operationEnds(System.nanoTime());
+        }
+
+        private void send(ApiError error) {
             if (visit != null) {
                 visit.audit(call, requestId, error);
             }
@@ -434,34 +454,36 @@ final class ApiExchanges implements AutoCloseable {
             if (request.response().closed()) {
                 body.memory().release();
             } else {
-                body.memory().takeInAnyCase(Math.max(0, sender.output().length() - chargedBytes));
-                sender.sendOutput(request, requestId, status, MediaTypes.ofResponse(request))
+                body.memory().takeInAnyCase(buffer.unchargedBytes());
+                sender.send(request, requestId, status, buffer)
                         .onComplete(sent -> body.memory().release());
             }
-            // Hands a large buffer over to the connection, which is now its only owner.
-            sender.output().clear();
+            buffer.clear();
             long now = System.nanoTime();
             connection.operationEnds(now);
             observer.responded(operation, table, result, now - startNanos);
         }
 
         /** Writes the error, or the result if there is none. Returns the error that the client gets, or null. */
-        private ApiError write(Operation.ResponseBody response, ApiError errorOrNull) {
+        private ApiError write(Operation.ResponseBody response, ApiError error, ContentCoding.Preference accepted) {
+            ApiError sent = error;
             try {
-                chargedBytes = sender.writeOutput(
-                        body.memory(),
-                        errorOrNull == null ? response : out -> Dispatcher.write(out, errorOrNull, operation));
-                return errorOrNull;
+                buffer.write(error == null ? response : out -> Dispatcher.write(out, error, operation), body.memory());
             } catch (RuntimeException failure) {
-                ApiError error = Dispatcher.toError(failure, operation, requestId);
-                if (error.type().isThrottling() && !READS.contains(operation)) {
-                    error = ApiError.outcomeUnknown(
-                            "The request was processed, but its response cannot be sent: " + error.getMessage());
-                }
-                sender.output().clear();
-                Dispatcher.write(sender.output(), error, operation);
-                return error;
+                ApiError unsendable = errorOfUnsendable(failure);
+                buffer.writeShort(out -> Dispatcher.write(out, unsendable, operation));
+                sent = unsendable;
             }
+            buffer.compress(accepted);
+            return sent;
+        }
+
+        private ApiError errorOfUnsendable(RuntimeException failure) {
+            ApiError error = Dispatcher.toError(failure, operation, requestId);
+            return error.type().isThrottling() && !READS.contains(operation)
+                    ? ApiError.outcomeUnknown(
+                            "The request was processed, but its response cannot be sent: " + error.getMessage())
+                    : error;
         }
 
         private void changeInFlight(int by) {

@@ -1,9 +1,7 @@
 package dev.tepui.storage.api.http;
 
 import dev.tepui.storage.api.connection.ChunkedBodySender;
-import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.request.RequestIds;
-import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -19,7 +17,7 @@ import java.util.zip.CRC32;
  * checksum. The checksum covers the body after compression, because SDKs verify it before they decompress. Not
  * thread-safe.
  */
-final class ResponseSender implements AutoCloseable {
+final class ResponseSender {
     /** The Content-Type of a response. */
     enum MediaType {
         /** The type that the SDKs use. */
@@ -58,14 +56,7 @@ final class ResponseSender implements AutoCloseable {
             HttpHeaders.createOptimized("x-amzn-RequestId,x-amzn-ErrorType,x-amzn-ErrorMessage,Date");
 
     private final HttpDate date;
-    private final JsonText output = JsonText.reusable(this::growOutput);
     private final CRC32 crc = new CRC32();
-    private final Compression compression = new Compression();
-
-    /** The memory of the request whose response is being written, otherwise null. */
-    private RequestMemory charged;
-
-    private long chargedBytes;
     private volatile boolean closing;
 
     /** @param epochMillis the clock for the Date header */
@@ -78,61 +69,20 @@ final class ResponseSender implements AutoCloseable {
         closing = true;
     }
 
-    /** The buffer that a response is written to before {@link #sendOutput}. */
-    JsonText output() {
-        return output;
-    }
-
-    /** The decompressor for the event loop's requests. */
-    Compression compression() {
-        return compression;
-    }
-
     /**
-     * Sends the output, compressed if the client accepts that and it is worthwhile. Completes when all of it has been
-     * written to the network or the write has failed. The response's memory is free after that.
+     * Sends a body. Completes when all of it has been written to the network or the write has failed. The response's
+     * memory is free after that.
      */
-    Future<Void> sendOutput(HttpServerRequest request, String requestId, int status, MediaType type) {
-        byte[] body = output.array();
-        int length = output.length();
+    Future<Void> send(HttpServerRequest request, String requestId, int status, ResponseBuffer body) {
         HttpServerResponse response = begin(request, requestId, status);
-        ContentCoding.Preference wish = wish(request);
-        if (wish.coding() != ContentCoding.IDENTITY
-                && (length >= Compression.WORTHWHILE_MIN_BYTES || wish.identityRejected())) {
-            compression.compress(wish.coding(), body, length);
-            response.putHeader(HttpHeaders.CONTENT_ENCODING, wish.coding().token());
-            body = compression.array();
-            length = compression.length();
+        if (body.coding() != ContentCoding.IDENTITY) {
+            response.putHeader(HttpHeaders.CONTENT_ENCODING, body.coding().token());
         }
-        return end(request, type, body, length);
+        return end(request, MediaTypes.ofResponse(request), body.array(), body.length());
     }
 
-    /**
-     * Replaces the output with a response. The JSON of tiny elements is many times as large as the stored items, so the
-     * output is charged to the request while it grows.
-     *
-     * @return the bytes that have been charged
-     * @throws dev.tepui.storage.wire.error.ApiError a throttling error if there is no memory for the response
-     */
-    long writeOutput(RequestMemory memory, Operation.ResponseBody response) {
-        output.clear();
-        charged = memory;
-        chargedBytes = 0;
-        try {
-            response.write(output);
-            return chargedBytes;
-        } finally {
-            charged = null;
-        }
-    }
-
-    private void growOutput(int bytes) {
-        if (charged != null && bytes > JsonText.KEPT_MAX_BYTES) {
-            chargedBytes += charged.takeForResponse(bytes);
-        }
-    }
-
-    private static ContentCoding.Preference wish(HttpServerRequest request) {
+    /** Returns the content coding that the client prefers. */
+    static ContentCoding.Preference acceptedBy(HttpServerRequest request) {
         if (!request.headers().contains(HttpHeaders.ACCEPT_ENCODING)) {
             return ContentCoding.Preference.NONE;
         }
@@ -203,10 +153,5 @@ final class ResponseSender implements AutoCloseable {
                         && request.response().headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)
                 ? sent.onComplete(done -> request.connection().close())
                 : sent;
-    }
-
-    @Override
-    public void close() {
-        compression.close();
     }
 }

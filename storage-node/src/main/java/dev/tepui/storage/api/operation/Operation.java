@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 
 /** One operation of the API. Thread-safe. Non-blocking. */
 public interface Operation {
-    /** Writes the body of a successful response. Called once, on the thread that sends it. */
+    /** Writes the body of a successful response. Called once, on any thread. */
     @FunctionalInterface
     interface ResponseBody {
         /** Writes one JSON object. */

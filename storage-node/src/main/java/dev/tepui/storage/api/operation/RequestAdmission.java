@@ -115,6 +115,11 @@ public final class RequestAdmission {
         readBytes += bytes;
     }
 
+    /** Returns the size of the items that have been read for the request. */
+    public synchronized long readBytes() {
+        return readBytes;
+    }
+
     /** Whether this member may have rejected the request before it had waited for the maximum time. */
     public synchronized boolean wasEvicted() {
         return wasEvicted;

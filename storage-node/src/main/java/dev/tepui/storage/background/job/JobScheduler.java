@@ -3,6 +3,7 @@ package dev.tepui.storage.background.job;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
@@ -160,7 +161,17 @@ public final class JobScheduler {
                 begin(job, task);
             }
         }
-        queued.forEach(job -> parts.groups().write(Replica.CATALOGUE, new Command.HoldUpJob(job, QUEUED)));
+        queued.forEach(this::reportQueued);
+    }
+
+    /** The next round repeats a write that has failed. */
+    private void reportQueued(String job) {
+        parts.groups()
+                .write(Replica.CATALOGUE, new Command.HoldUpJob(job, QUEUED))
+                .exceptionally(failure -> {
+                    LOG.debug("cannot mark a job as queued job={} reason={}", job, FailureText.of(failure));
+                    return null;
+                });
     }
 
     private boolean runsPartOf(Job job) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 
 /**
  * Decides which of a member's requests run now, which wait and which are rejected. Each {@link Gate} has a
@@ -60,6 +61,7 @@ public final class Admission {
     }
 
     private final Timing timing;
+    private final DoubleSupplier cpuLoad;
     private final BackgroundBudget budget;
     private final Map<Gate, State> gates = new EnumMap<>(Gate.class);
     private final TableUsage usage = new TableUsage();
@@ -74,9 +76,15 @@ public final class Admission {
     private volatile boolean hasLightTables;
     private long rejected;
 
-    /** Creates the admission of a member that has this many CPUs. */
+    /** Creates the admission of a member whose CPU load is unknown, so that no {@link Pace} applies. */
     public Admission(Timing timing, int cpus) {
+        this(timing, cpus, () -> -1);
+    }
+
+    /** Creates the admission of a member. {@code cpuLoad} returns the busy share of its CPUs since the last call. */
+    public Admission(Timing timing, int cpus, DoubleSupplier cpuLoad) {
         this.timing = timing;
+        this.cpuLoad = cpuLoad;
         this.budget = new BackgroundBudget(timing, cpus);
         this.originNanos = timing.nowNanos();
         this.sampledNanos = originNanos;
@@ -175,7 +183,7 @@ public final class Admission {
         long now = timing.nowNanos();
         if (now - sampledNanos >= INTERVAL_NANOS) {
             sampledNanos = now;
-            isLoadHigh = hasLightTables && timing.cpuLoad() > Pace.CPU_LOAD_MAX;
+            isLoadHigh = hasLightTables && cpuLoad.getAsDouble() > Pace.CPU_LOAD_MAX;
         }
         boolean needsTimer;
         synchronized (this) {
@@ -250,7 +258,7 @@ public final class Admission {
             state.pace.advance(elapsed, delays, areCpusBusy);
             state.window.advance(elapsed, delays.lightDelay());
         }
-        hasLightTables = delays.lightDelay() > 0;
+        hasLightTables = delays.light() > 0;
         usage.advance(elapsed);
         budget.advance(elapsed, delays, hasWaitingRequests());
     }

@@ -11,14 +11,6 @@ public interface Timing {
     }
 
     /**
-     * Returns the share of the time since the last call in which the CPUs were busy: those of the container if it has a
-     * limit, and otherwise those of the machine. Negative if that is unknown. It may read files.
-     */
-    default double cpuLoad() {
-        return -1;
-    }
-
-    /**
      * Runs the short {@code task} once, after {@code delayMillis}. Never throws; the task is dropped during shutdown.
      */
     void schedule(Runnable task, long delayMillis);

@@ -48,6 +48,7 @@ public final class Router implements Groups {
             Messenger messenger,
             PoolVersion poolVersion,
             Scheduler scheduler,
+            Admission admission,
             Executor workers,
             Executor searchers,
             RequestFactory requests,
@@ -75,7 +76,7 @@ public final class Router implements Groups {
     /** Creates the router and starts watching deadlines. */
     public Router(Parts parts) {
         this.parts = parts;
-        this.admission = new Admission(parts.scheduler(), Runtime.getRuntime().availableProcessors());
+        this.admission = parts.admission();
         this.execution = new LocalExecution(parts, admission);
         this.targets = new RoutingHints(parts.placement(), parts.self());
         this.failures = new FailureLog(parts.scheduler());

@@ -135,35 +135,12 @@ final class SimulatedMember {
         }
     }
 
-    /** The virtual time, and the load of the simulated CPU. */
-    private final class CpuTiming implements Timing {
-        private long sampledMillis;
-        private long sampledMicros;
-
-        @Override
-        public long nowMillis() {
-            return time.nowMillis();
-        }
-
-        @Override
-        public double cpuLoad() {
-            long doneMicros = workMicros - Math.max(0, busyUntilMicros - 1_000 * nowMillis());
-            double load = (doneMicros - sampledMicros) / (1_000.0 * (nowMillis() - sampledMillis));
-            sampledMillis = nowMillis();
-            sampledMicros = doneMicros;
-            return load;
-        }
-
-        @Override
-        public void schedule(Runnable task, long delayMillis) {
-            time.schedule(task, delayMillis);
-        }
-    }
-
     final VirtualTime time = new VirtualTime();
-    final Admission admission = new Admission(new CpuTiming(), 1);
+    final Admission admission = new Admission(time, 1, this::cpuLoad);
 
     private final Gate gate;
+    private long sampledMillis;
+    private long sampledMicros;
     private final Random random;
     private final List<Client> clients = new ArrayList<>();
 
@@ -223,5 +200,15 @@ final class SimulatedMember {
 
     Admission.GateState state() {
         return admission.states().get(gate.ordinal());
+    }
+
+    /** Returns the load of the simulated CPU since the last call. */
+    private double cpuLoad() {
+        long now = time.nowMillis();
+        long doneMicros = workMicros - Math.max(0, busyUntilMicros - 1_000 * now);
+        double load = (doneMicros - sampledMicros) / (1_000.0 * (now - sampledMillis));
+        sampledMillis = now;
+        sampledMicros = doneMicros;
+        return load;
     }
 }

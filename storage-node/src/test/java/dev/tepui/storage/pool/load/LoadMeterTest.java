@@ -18,7 +18,7 @@ class LoadMeterTest {
     private long rejected;
     private final LoadMeter meter = new LoadMeter(
             new LoadMeter.Sources(
-                    new CpuUsage(() -> 2, () -> (long) (usedSeconds * 1e9)),
+                    new CpuUsage(() -> 2, () -> (long) (usedSeconds * 1e9), () -> -1),
                     () -> readUnits,
                     () -> writeUnits,
                     () -> rejected,

@@ -12,6 +12,7 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
@@ -93,6 +94,7 @@ class MovedGroupTest {
                     network.at(address),
                     () -> PoolVersion.NEWEST,
                     time,
+                    new Admission(time, 2),
                     Runnable::run,
                     Runnable::run,
                     new RequestFactory(random, () -> 1),

@@ -19,6 +19,7 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.IndexSchema;
+import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.admission.Demand;
 import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.message.MessageKind;
@@ -86,6 +87,7 @@ class RouterTest {
                     network.at(member.address()),
                     () -> PoolVersion.NEWEST,
                     time,
+                    new Admission(time, 2),
                     Runnable::run,
                     searchers,
                     new RequestFactory(random, () -> 1),
