@@ -22,6 +22,8 @@ import java.util.Timer;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,8 +57,42 @@ class ArchitectureTest {
             "node",
             Set.of("model", "task", "wire", "group", "pool", "archive", "background", "api"));
 
-    private static final Set<String> WALL_CLOCK =
-            Set.of("java.lang.System.currentTimeMillis()", "java.time.Instant.now()");
+    private static final Set<String> WALL_CLOCK = Set.of(
+            "java.lang.System.currentTimeMillis()", "java.time.Instant.now()", BASE + ".task.Machine.epochMillis()");
+
+    /** The calls that read a real clock, draw unseeded random numbers, or start a real thread or timer. */
+    private static final Pattern NONDETERMINISM = Pattern.compile(String.join(
+            "|",
+            "java.lang.System.(nanoTime|currentTimeMillis)\\(.*",
+            "java.time.(Instant.now|Clock.system).*",
+            "java.util.(UUID.randomUUID|(Splittable)?Random.<init>)\\(\\)",
+            "java.security.SecureRandom.<init>.*",
+            "java.lang.(Math.random|Object.wait|Thread.(of|<init>|startVirtual)).*",
+            "java.util.concurrent.(ThreadLocalRandom|Executors|\\w*ThreadPoolExecutor|locks.LockSupport)\\..*",
+            "java.util.concurrent.Completable\\w+.\\w+Async\\([^,]*\\)",
+            "java.util.concurrent.(?!TimeUnit).*TimeUnit.*"));
+
+    /** The packages that a simulation replaces or does not use. */
+    private static final String[] ADAPTERS = Stream.of(
+                    "group.consensus.raft",
+                    "group.store.rocksdb",
+                    "archive.objectstore.*",
+                    "api.connection",
+                    "api.http",
+                    "api.dax",
+                    "background.migration.source.*",
+                    "background.sink.kafka",
+                    "node.standalone",
+                    "node.training")
+            .map(name -> BASE + "." + name)
+            .toArray(String[]::new);
+
+    private static final String ADAPTER_CLASSES =
+            "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient|RuntimeApiServer|RuntimeConnection";
+
+    /** Keys and request IDs must be unpredictable. Encryption and vector indexes are not simulated. */
+    private static final String EXEMPT_CLASSES =
+            "DataKey|SessionCredentials|RequestIds|KeyRing|FileEncryption|HnswFiles|ResidentIndex|AccessGate";
 
     private static final JavaClasses CLASSES = MainClasses.ALL;
 
@@ -254,6 +290,28 @@ class ArchitectureTest {
                         access -> WALL_CLOCK.contains(access.getTarget().getFullName()))));
     }
 
+    /** Everything else uses its {@code Scheduler} and {@code Machine}, so that a simulation is deterministic. */
+    @Test
+    void shouldUseRealTimeThreadsAndRandomnessOnlyInAdapters() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackages(ADAPTERS)
+                .and()
+                .haveNameNotMatching(".*\\.(" + ADAPTER_CLASSES + "|" + EXEMPT_CLASSES + ")(\\$.*)?")
+                .should()
+                .accessTargetWhere(describe(
+                        "is not deterministic",
+                        access -> NONDETERMINISM
+                                .matcher(access.getTarget().getFullName())
+                                .matches())));
+        check(noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(LocalMachine|ProcessAdapters)")
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleName("LocalMachine"));
+    }
+
     @Test
     void shouldUseHttpOnlyAtTheEdge() {
         check(noClasses()
@@ -280,14 +338,14 @@ class ArchitectureTest {
                 .callConstructorWhere(target(owner(assignableTo(Principal.class)))));
     }
 
-    /** The Raft adapter and the object store check lie below {@code PeriodicTask} and block, so they own a timer. */
+    /** The Raft and S3 adapters lie below {@code PeriodicTask} and block, so they own a timer. */
     @Test
     void shouldRunRepeatedWorkAsPeriodicTasks() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".group.consensus.raft", BASE + ".archive.objectstore..")
+                .resideOutsideOfPackages(BASE + ".group.consensus.raft", BASE + ".archive.objectstore.s3")
                 .and()
-                .doNotHaveSimpleName("NodeScheduler")
+                .doNotHaveSimpleName("ProcessAdapters")
                 .should()
                 .dependOnClassesThat(
                         assignableTo(ScheduledExecutorService.class).or(assignableTo(Timer.class))));

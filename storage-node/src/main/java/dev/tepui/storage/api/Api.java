@@ -11,7 +11,6 @@ import dev.tepui.storage.api.dax.DaxServer;
 import dev.tepui.storage.api.dax.client.DaxEndpoints;
 import dev.tepui.storage.api.dax.method.NameResolver;
 import dev.tepui.storage.api.http.ApiServer;
-import dev.tepui.storage.api.http.ForwardedRequests;
 import dev.tepui.storage.api.http.MultiRegionEndpoint;
 import dev.tepui.storage.api.importexport.ImportExportOperations;
 import dev.tepui.storage.api.insights.InsightsOperations;
@@ -40,10 +39,8 @@ import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,19 +96,33 @@ public final class Api {
             long collectionMaxBytes,
             long streamRetentionMillis) {}
 
+    /** What the servers need to respond to requests. {@code accelerator} is null if DAX is disabled. */
+    public record Handlers(ApiServer.Parts api, DaxServer.Parts accelerator) {}
+
     /** The servers that listen for clients. {@code accelerator} is null if DAX is disabled. */
-    public record Servers(ApiServer api, DaxServer accelerator, ForwardedRequests forwarded) {
+    public record Servers(ApiServer api, DaxServer accelerator) {
+        /** Creates the servers. They listen only once they are started. */
+        public static Servers of(Vertx vertx, Handlers handlers) {
+            return new Servers(
+                    new ApiServer(vertx, handlers.api()),
+                    handlers.accelerator() == null ? null : new DaxServer(vertx, handlers.accelerator()));
+        }
+
         /** The enabled servers. */
         public List<ClientServer> all() {
             return accelerator == null ? List.of(api) : List.of(api, accelerator);
         }
     }
 
+    private static final class Model {
+        private static final ApiModel INSTANCE = ApiModel.load(operations());
+    }
+
     private Api() {}
 
-    /** Loads the shapes of all operations. This takes some time. */
+    /** Returns the shapes of all operations. The first call takes some time. */
     public static ApiModel loadModel() {
-        return ApiModel.load(operations());
+        return Model.INSTANCE;
     }
 
     /** The names of all operations, as {@link ApiModel} spells them. */
@@ -130,8 +141,8 @@ public final class Api {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Creates the servers. They listen only once they are started. */
-    public static Servers servers(Vertx vertx, ApiModel model, Parts parts, Settings settings) {
+    /** Assembles the operations. */
+    public static Handlers handlers(ApiModel model, Parts parts, Settings settings) {
         Dispatcher dispatcher = new Dispatcher(
                 operations(model, parts, settings),
                 parts.observer().usage(),
@@ -144,41 +155,36 @@ public final class Api {
                 parts.observer(),
                 budget,
                 new MultiRegionEndpoint(settings.region(), parts.link()));
-        ApiServer api = new ApiServer(vertx, shared);
-        ForwardedRequests forwarded = new ForwardedRequests(shared);
         if (settings.accelerator() == null) {
-            return new Servers(api, null, forwarded);
+            return new Handlers(shared, null);
         }
         PoolMember pool = parts.pool();
-        return new Servers(
-                api,
-                new DaxServer(
-                        vertx,
-                        new DaxServer.Parts(
-                                settings.accelerator(),
-                                dispatcher,
-                                parts.access(),
-                                parts.observer(),
-                                budget,
-                                new NameResolver(
-                                        new CatalogueKeySchemas(pool.tables()),
-                                        new CatalogueAttributeLists(pool.tables(), pool.groups())),
-                                new DaxEndpoints(
-                                        () -> pool.placements().get().members(), pool.self(), parts.scheduler()))),
-                forwarded);
+        return new Handlers(
+                shared,
+                new DaxServer.Parts(
+                        settings.accelerator(),
+                        dispatcher,
+                        parts.access(),
+                        parts.observer(),
+                        budget,
+                        new NameResolver(
+                                new CatalogueKeySchemas(pool.tables()),
+                                new CatalogueAttributeLists(pool.tables(), pool.groups())),
+                        new DaxEndpoints(() -> pool.placements().get().members(), pool.self(), parts.scheduler())));
     }
 
     private static Operations operations(ApiModel model, Parts parts, Settings settings) {
         PoolMember pool = parts.pool();
         TableEncryption encryption = new TableEncryption(
                 settings.region(), settings.encrypted(), parts.adaptation().keys());
-        ConflictRetries conflicts = new ConflictRetries(parts.scheduler(), new Random());
+        ConflictRetries conflicts = new ConflictRetries(
+                parts.scheduler(), parts.scheduler().machine().random());
         Transactions transactions = new Transactions(
                 new Transactions.Parts(
                         pool.groups(),
                         conflicts,
                         parts.scheduler(),
-                        UUID::randomUUID,
+                        parts.scheduler().machine()::uuid,
                         pool.clock()::estimateMillis,
                         pool.placements()::poolVersion),
                 parts.adaptation().storedTokens());
@@ -197,7 +203,11 @@ public final class Api {
         others.putAll(InsightsOperations.of(pool.tables(), parts.provisioning(), pool.hotKeys()));
         ScalableTargets targets = new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion);
         others.putAll(ScalingOperations.of(
-                targets, parts.provisioning(), settings.region(), pool.clock()::timestampMillis, UUID::randomUUID));
+                targets,
+                parts.provisioning(),
+                settings.region(),
+                pool.clock()::timestampMillis,
+                parts.scheduler().machine()::uuid));
         return new Operations(
                 model,
                 new Operations.Environment(
@@ -212,7 +222,7 @@ public final class Api {
                         pool.placements()::poolVersion,
                         parts.capacities(),
                         pool.hotKeys().counters(),
-                        parts.link()),
+                        new Operations.Regions(parts.link(), parts.scheduler())),
                 others);
     }
 }

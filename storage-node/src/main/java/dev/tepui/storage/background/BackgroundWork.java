@@ -36,6 +36,8 @@ import dev.tepui.storage.background.maintenance.TimeMarker;
 import dev.tepui.storage.background.maintenance.TransactionRecovery;
 import dev.tepui.storage.background.maintenance.VectorLoader;
 import dev.tepui.storage.background.migration.MigrationWork;
+import dev.tepui.storage.background.migration.source.SourceSettings;
+import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.SinkConsumers;
@@ -45,7 +47,6 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
-import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
@@ -68,8 +69,8 @@ import dev.tepui.storage.pool.placement.Groups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -157,7 +158,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final BackgroundRunner runner;
 
     /** Creates the workers; {@link #start} starts them. */
-    public BackgroundWork(Parts parts, Limits limits, ExternalCredentials credentials) {
+    public BackgroundWork(Parts parts, Limits limits, Function<SourceSettings, SourceTable> migrationSources) {
         PoolMember pool = parts.pool();
         long streamRetentionMillis = limits.streamRetentionMillis();
         Groups groups = pool.groups();
@@ -168,7 +169,7 @@ public final class BackgroundWork implements AutoCloseable {
                 tableSteps(parts, streamRetentionMillis), tables::current, () -> pool.leads(Replica.CATALOGUE), runner);
         trimming = trimming(pool, runner, streamRetentionMillis);
         regions = new RegionWork(pool, runner, executor, parts.regions());
-        migrations = new MigrationWork(pool, runner, migrationParts(parts, credentials, limits));
+        migrations = new MigrationWork(pool, runner, migrationParts(parts, migrationSources, limits));
         deliveries = new DeliveryScheduler(
                 new DeliveryScheduler.Parts(groups, runner, executor, parts.observer()),
                 new DeliveryScheduler.Scope(
@@ -197,7 +198,7 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.consensus()::replicas,
                 pool.locals()::writtenHashes,
                 pool.locals()::itemBytes,
-                Runtime.getRuntime().availableProcessors(),
+                runner.machine().processors(),
                 runner));
         versionUpgrader = new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(
                 groups,
@@ -250,9 +251,10 @@ public final class BackgroundWork implements AutoCloseable {
                         parts.objectStores().ofPool() != null));
     }
 
-    private static MigrationWork.Parts migrationParts(Parts parts, ExternalCredentials credentials, Limits limits) {
+    private static MigrationWork.Parts migrationParts(
+            Parts parts, Function<SourceSettings, SourceTable> sources, Limits limits) {
         return new MigrationWork.Parts(
-                credentials, parts.objectStores(), parts.exchange().model(), limits.migrationSources());
+                sources, parts.objectStores(), parts.exchange().model(), limits.migrationSources());
     }
 
     private static ChangeLogTrimmer trimming(PoolMember pool, BackgroundRunner runner, long retentionMillis) {
@@ -279,7 +281,7 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.consumption(),
                 () -> pool.leads(Replica.CATALOGUE),
                 pool.clock()::timestampMillis,
-                UUID::randomUUID,
+                runner.machine()::uuid,
                 runner));
     }
 

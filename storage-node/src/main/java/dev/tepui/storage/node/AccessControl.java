@@ -53,9 +53,12 @@ final class AccessControl {
             // Uses the system clock, because the pool's time is not known yet when the file is read.
             GrantCacheFile file = new GrantCacheFile(
                     grantCacheFile,
-                    System::currentTimeMillis,
+                    scheduler.machine()::epochMillis,
                     scheduler,
-                    task -> Thread.ofVirtual().start(task));
+                    task -> scheduler
+                            .machine()
+                            .newWaitingThread("grant-cache", task)
+                            .start());
             return new GrantCache(
                     operatorOrNull == null ? AccessReviews.NONE : new OperatorReviews(operatorOrNull),
                     new PeerGrantExchange(this::others, pool.consensus().messenger()),
@@ -134,7 +137,7 @@ final class AccessControl {
     }
 
     private void refreshClockOffset() {
-        aheadMillis = poolMillis.get().orElseGet(System::currentTimeMillis) - scheduler.nowMillis();
+        aheadMillis = poolMillis.get().orElseGet(scheduler.machine()::epochMillis) - scheduler.nowMillis();
     }
 
     private long epochMillis() {

@@ -12,7 +12,6 @@ import dev.tepui.storage.node.admin.RecoveryAdmin;
 import dev.tepui.storage.node.admin.TableAdmin;
 import dev.tepui.storage.node.admin.TableStates;
 import dev.tepui.storage.node.admin.TakeoverAdmin;
-import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.Backups;
@@ -22,13 +21,11 @@ import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
-import io.vertx.core.Vertx;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Assembles the admin port from the routes and status sections of the node's subsystems, and opens it. */
+/** Assembles the admin port from the routes and status sections of the node's subsystems. */
 final class AdminPort {
     private final Configuration configuration;
     private final PoolMember pool;
@@ -57,17 +54,19 @@ final class AdminPort {
     }
 
     /** Adds the routes for this member and for the pool's placement, tables and backups. */
-    void addPoolRoutes(Backups backups, TableDefinitionJson definitions) {
+    void addPoolRoutes(Backups backups, TableDefinitionJson definitions, Scheduler scheduler) {
         Tables tables = pool.tables();
         Groups groups = pool.router();
-        FenceAdmin fences = new FenceAdmin(tables, new FencingTokens(tables, groups));
+        FenceAdmin fences = new FenceAdmin(
+                tables, new FencingTokens(tables, groups), scheduler.machine().random());
         TableStates states = new TableStates(new TableStates.Parts(
                 groups,
                 configuration.region(),
                 pool.clock()::millis,
                 tables::current,
                 backups::unavailableReason,
-                pool::isVectorBackfillPaused));
+                pool::isVectorBackfillPaused,
+                scheduler));
         fences.register(routes);
         new TakeoverAdmin(new TableHoldGate(tables, groups, backups.hasObjectStore()), configuration.region())
                 .register(routes);
@@ -78,17 +77,9 @@ final class AdminPort {
         new BackupAdmin(tables, groups, backups, configuration.region()).register(routes, fences);
     }
 
-    /** Blocks until the port listens, and returns what closes it. */
-    AutoCloseable open(
-            Vertx vertx, AdminToken token, NodeTls tls, Supplier<TlsState> tlsState, ServiceReadiness service) {
-        AdminServer.Guard guard = new AdminServer.Guard(identity, token, pool.membership()::poolId, tlsState);
-        AdminServer server = new AdminServer(vertx, routes, guard, service);
-        int port = configuration.ports().admin();
-        CompletionStage<List<Integer>> listening = server.start(
-                configuration.listenAddress(), port, configuration.tls().admin(tls.adminKey()));
-        PortException.withPortName(configuration, "admin", port, listening)
-                .toCompletableFuture()
-                .join();
-        return () -> server.stop().toCompletableFuture().join();
+    /** Returns what the admin port serves. */
+    Endpoints.Admin endpoint(AdminToken token, Supplier<TlsState> tlsState, ServiceReadiness service) {
+        return new Endpoints.Admin(
+                routes, new AdminServer.Guard(identity, token, pool.membership()::poolId, tlsState), service);
     }
 }

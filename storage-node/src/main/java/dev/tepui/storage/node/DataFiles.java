@@ -1,55 +1,64 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.raft.PoolIdentity;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.consensus.raft.RaftSettings;
+import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
+import dev.tepui.storage.group.store.Compactions;
+import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.rocksdb.RocksLibrary;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
 import dev.tepui.storage.group.vector.HnswFiles;
 import dev.tepui.storage.group.vector.VectorMemory;
-import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.node.metrics.WritePathMetrics;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.pool.LocalVectors;
+import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.pool.protection.ResourcePressure;
+import java.io.File;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the store and the Raft log in a node's data directory. */
-final class DataFiles {
+/** The real {@link Engines}: RocksDB and JRaft in a node's data directory. */
+final class DataFiles implements Engines {
     private static final Logger LOG = LoggerFactory.getLogger(DataFiles.class);
 
     private final Configuration configuration;
     private final NodeDirectory directory;
     private final KeyRing ring;
     private final MemoryBudget memory;
+    private final NodeTls tls;
+    private final ShutdownSequence closing = new ShutdownSequence();
+    private final RocksStore store;
+    private final RaftConsensus consensus;
 
-    /**
-     * Creates the opener.
-     *
-     * @param ring the keys that encrypt the files; null if they are not encrypted
-     */
-    DataFiles(Configuration configuration, NodeDirectory directory, KeyRing ring) {
+    DataFiles(Configuration configuration, NodeDirectory directory, KeyRing ring, Placements placements, NodeTls tls) {
+        this.tls = tls;
         this.configuration = configuration;
         this.directory = directory;
         this.ring = ring;
         this.memory = MemoryBudget.ofThisProcess(
                 configuration.memoryBytes(), RaftConsensus.LOG_MEMORY_BYTES, configuration.vectorMemoryPercent());
+        store = closing.add(openStore());
+        try {
+            consensus = closing.add(openConsensus(placements));
+        } catch (RuntimeException failure) {
+            closing.closeAll();
+            throw failure;
+        }
     }
 
-    LocalVectors.Storage vectorStorage() {
-        return new LocalVectors.Storage(new VectorMemory(memory.vectorBytes()), new HnswFiles(directory.hnsw(), ring));
-    }
-
-    /** Returns the initial placement, which the node assumes until it learns the actual one. */
-    Placements placements() {
-        return new Placements(Placement.initial(configuration.members(), directory.groups(configuration.groups())));
-    }
-
-    RocksStore openStore() {
+    private RocksStore openStore() {
         memory.warning().ifPresent(reason -> LOG.warn("the memory limit is too low; increase it reason={}", reason));
         long reserveBytes = Disk.reserveBytes(
                 configuration.dataDirectory().toFile().getTotalSpace(), configuration.diskReserveBytes());
@@ -62,7 +71,7 @@ final class DataFiles {
                 ring);
     }
 
-    RaftConsensus openConsensus(Placements placements, NodeTls tls) {
+    private RaftConsensus openConsensus(Placements placements) {
         try {
             return new RaftConsensus(
                     RaftSettings.of(
@@ -75,5 +84,68 @@ final class DataFiles {
         } catch (IllegalStateException notListening) {
             throw new PortException(notListening.getMessage() + " (Raft port)");
         }
+    }
+
+    @Override
+    public Store store() {
+        return store;
+    }
+
+    @Override
+    public Compactions compactions() {
+        return store.compactions();
+    }
+
+    @Override
+    public Consensus consensus() {
+        return consensus;
+    }
+
+    @Override
+    public ResourcePressure.Volume volume() {
+        File data = configuration.dataDirectory().toFile();
+        return new ResourcePressure.Volume(data::getTotalSpace, data::getUsableSpace, configuration.diskReserveBytes());
+    }
+
+    @Override
+    public LocalVectors.Storage vectors() {
+        return new LocalVectors.Storage(new VectorMemory(memory.vectorBytes()), new HnswFiles(directory.hnsw(), ring));
+    }
+
+    @Override
+    public List<EncryptedFiles> encryptedFiles() {
+        return List.of(store.encryptedFiles(), consensus.encryptedLog());
+    }
+
+    @Override
+    public List<String> plaintextPeers() {
+        return consensus.plaintextPeers();
+    }
+
+    @Override
+    public Statistics statistics() {
+        return new Statistics(
+                consensus::logMemoryBytes,
+                consensus::proposalsInFlight,
+                new WritePathMetrics.Sources(
+                        consensus.logSyncLatency(),
+                        consensus.commitLatency(),
+                        consensus::leaderChanges,
+                        store::writeStalls));
+    }
+
+    @Override
+    public void start(PoolMember pool, Scheduler scheduler) {
+        BackgroundBudget budget = pool.router().admission().budget();
+        store.paceExports(() -> budget.pacer(Work.SNAPSHOT));
+        consensus.paceSnapshots(() -> budget.pacer(Work.SNAPSHOT));
+        scheduler.register(consensus.purgeMonitor());
+        consensus.purgeEarlyWhile(() -> pool.resourcePressure().disk().low());
+        tls.watch(scheduler, consensus::renewConnections);
+    }
+
+    @Override
+    public void close() {
+        closing.closeAll();
     }
 }

@@ -5,11 +5,10 @@ import dev.tepui.storage.archive.objectstore.encrypted.EncryptedStores;
 import dev.tepui.storage.archive.objectstore.encrypted.ObjectKeys;
 import dev.tepui.storage.background.maintenance.FileEncryptionTask;
 import dev.tepui.storage.group.consensus.Messenger;
-import dev.tepui.storage.group.consensus.raft.RaftConsensus;
+import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.KeyService;
 import dev.tepui.storage.group.encryption.PoolKeyException;
-import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.admin.EncryptionJson;
@@ -27,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -62,10 +60,9 @@ final class FileEncryption implements AutoCloseable {
     }
 
     private final KeyRing ring;
-    private final ExecutorService thread = Executors.newFixedThreadPool(
-            2, Thread.ofPlatform().daemon().name("encryption").factory());
     private volatile FileEncryptionTask files = new FileEncryptionTask(List.of());
     private final List<PeriodicTask> tasks = new CopyOnWriteArrayList<>();
+    private ExecutorService thread;
     private volatile ObjectKeys objectKeys;
     private volatile boolean allHaveKeys;
 
@@ -129,12 +126,13 @@ final class FileEncryption implements AutoCloseable {
     }
 
     /** Starts the background tasks. Encryption begins as soon as the pool allows it. */
-    void start(PoolMember pool, RocksStore store, RaftConsensus log, Scheduler scheduler) {
+    void start(PoolMember pool, List<EncryptedFiles> encrypted, Scheduler scheduler) {
         if (ring == null) {
             return;
         }
+        thread = scheduler.machine().newPool("encryption", 2, Integer.MAX_VALUE);
         ring.setReaderCheck(() -> allHaveKeys(pool));
-        files = new FileEncryptionTask(List.of(store.encryptedFiles(), log.encryptedLog()));
+        files = new FileEncryptionTask(encrypted);
         Runnable step = () -> begin(pool.placements()::poolVersion);
         tasks.add(task("file-encryption", FileEncryptionTask.STEP_MILLIS, scheduler, step)
                 .withRetryDelay(FAILED_STEP_RETRY_MILLIS));
@@ -194,6 +192,9 @@ final class FileEncryption implements AutoCloseable {
     /** Waits for the write in progress. */
     @Override
     public void close() {
+        if (thread == null) {
+            return;
+        }
         tasks.forEach(PeriodicTask::close);
         thread.shutdown();
         try {

@@ -10,23 +10,22 @@ import dev.tepui.storage.archive.objectstore.encrypted.MissingKeys;
 import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.background.importexport.ImportExportContext;
 import dev.tepui.storage.background.job.AttemptJournal;
+import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
-import dev.tepui.storage.background.sink.HttpPoster;
-import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.group.consensus.raft.RaftConsensus;
-import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.admin.NodeStatus;
 import dev.tepui.storage.node.admin.ProbeAdmin;
 import dev.tepui.storage.node.admin.StatusSections;
 import dev.tepui.storage.node.metrics.AccessMetrics;
+import dev.tepui.storage.node.metrics.AntiEntropyMetrics;
 import dev.tepui.storage.node.metrics.ArchiveMetrics;
 import dev.tepui.storage.node.metrics.CertificateMetrics;
 import dev.tepui.storage.node.metrics.DeliveryMetrics;
-import dev.tepui.storage.node.metrics.ProcessMetrics;
+import dev.tepui.storage.node.metrics.RegionMetrics;
 import dev.tepui.storage.node.metrics.RequestMetrics;
 import dev.tepui.storage.node.metrics.TableMetrics;
 import dev.tepui.storage.node.metrics.TaskMetrics;
@@ -34,8 +33,6 @@ import dev.tepui.storage.node.mounted.CredentialsFile;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.admission.BackgroundBudget;
-import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.load.LoadMeter;
@@ -47,27 +44,24 @@ import dev.tepui.storage.pool.membership.ServiceReadiness;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
-import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.pool.provisioning.CatalogueProvisioning;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.provisioning.OperatorProvisioning;
 import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.region.RegionContact;
+import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.prometheus.client.CollectorRegistry;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import java.io.File;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A storage node. Wires the components together and starts and stops them in order. It is the only class that depends
@@ -81,41 +75,38 @@ import org.slf4j.LoggerFactory;
  * everything in reverse startup order.
  */
 public final class Node implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final long REFRESH_MILLIS = 200;
     private static final long DRAIN_MILLIS = 5_000;
-    private static final Duration API_DRAIN = Duration.ofSeconds(10);
+    private static final long FIRST_STORE_CHECK_MILLIS = 2_000;
 
     private final Configuration configuration;
     private final NodeExtension extension;
     private final ShutdownSequence closing = new ShutdownSequence();
-    private final NodeScheduler scheduler = new NodeScheduler();
     private final CollectorRegistry metrics = new CollectorRegistry();
     private final CompletableFuture<Void> serving = new CompletableFuture<>();
-    private final ExternalCredentials credentials;
-    private final NodeTls tls;
-    private final Vertx vertx;
-    private final FileEncryption encryption;
-    private final RocksStore store;
-    private final RaftConsensus consensus;
-    private final PoolMember pool;
-    private final RegionEndpoints regions;
-    private final LambdaPort lambda;
-    private final ObjectStores objectStores;
-    private final ObjectStoreProbe storeCheck;
-    private final BackgroundWork work;
-    private final DeliveryMetrics deliveryMetrics = new DeliveryMetrics(metrics, System::currentTimeMillis);
     private final TableMetrics tableMetrics = new TableMetrics(metrics);
     private final ArchiveMetrics archiveMetrics = new ArchiveMetrics(metrics);
     private final RequestMetrics requestMetrics = new RequestMetrics(metrics, tableMetrics);
+    private final RegionMetrics regionMetrics = new RegionMetrics(metrics);
     private final ReadinessLog readinessLog = new ReadinessLog();
-    private final ServiceReadiness service = new ServiceReadiness(scheduler::nowMillis);
-    private final CpuUsage cpus = CpuLimit.ofThisProcess();
+    private final NodeScheduler scheduler;
+    private final Machine machine;
+    private final DeliveryMetrics deliveryMetrics;
+    private final ServiceReadiness service;
+    private final PeriodicTask refreshing;
+    private final NodeTls tls;
+    private final FileEncryption encryption;
+    private final Engines engines;
+    private final Network network;
+    private final PoolMember pool;
+    private final BackgroundRunner runner;
+    private final RegionLink regions;
+    private final ObjectStores objectStores;
+    private final ObjectStoreProbe storeCheck;
+    private final BackgroundWork work;
     private final LoadMeter load;
-    private final LivenessCheck selfCheck = new LivenessCheck(this::failures);
-    private final PeriodicTask refreshing = PeriodicTask.of("status-refresh", REFRESH_MILLIS, scheduler, this::refresh);
     private final AccessControl access;
-    private ClientPorts clients;
+    private volatile Listeners ports;
     private volatile List<String> failures = List.of();
     private volatile boolean stopping;
 
@@ -132,90 +123,118 @@ public final class Node implements AutoCloseable {
 
     /** Opens a node with additional behaviour. */
     public Node(Configuration configuration, NodeExtension extension) {
+        this(configuration, extension, new ProcessAdapters(configuration, extension));
+    }
+
+    /** Opens a node that uses these adapters, and closes them with it. */
+    public Node(Configuration configuration, NodeExtension extension, Adapters adapters) {
         this.configuration = configuration;
         this.extension = extension;
+        machine = closing.add(adapters).machine();
+        scheduler = new NodeScheduler(adapters.timer(), machine);
+        deliveryMetrics = new DeliveryMetrics(metrics, machine::epochMillis);
+        service = new ServiceReadiness(scheduler::nowMillis);
+        refreshing = PeriodicTask.of("status-refresh", REFRESH_MILLIS, scheduler, this::refresh);
         // Loading the API model takes as long as opening the data, so both run in parallel.
-        CompletableFuture<ApiModel> model = CompletableFuture.supplyAsync(Api::loadModel);
+        CompletableFuture<ApiModel> model = CompletableFuture.supplyAsync(
+                Api::loadModel, task -> machine.newThread("api-model", task).start());
         try {
-            closing.add(scheduler);
             AdminToken token = Configuration.load(() -> new AdminToken(configuration.adminTokenFile(), scheduler));
-            credentials = Configuration.load(() -> CredentialsFile.watch(configuration.credentialsFile(), scheduler));
+            ExternalCredentials credentials =
+                    Configuration.load(() -> CredentialsFile.watch(configuration.credentialsFile(), scheduler));
             tls = configuration.tls().open(configuration.self().host());
             NodeDirectory directory = closing.add(
                     NodeDirectory.open(configuration.dataDirectory(), configuration.pool(), configuration.node()));
             encryption = FileEncryption.open(directory, configuration.encryption());
-            DataFiles files = new DataFiles(configuration, directory, encryption.ring());
-            store = closing.add(files.openStore());
-            Placements placements = files.placements();
-            consensus = closing.add(files.openConsensus(placements, tls));
-            vertx = Vertx.vertx(new VertxOptions().setWorkerPoolSize(2).setInternalBlockingPoolSize(2));
-            closing.add(() -> vertx.close().await(5, TimeUnit.SECONDS));
-            pool = closing.add(new PoolMember(new PoolMember.Parts(
-                    directory,
-                    store,
-                    consensus,
-                    placements,
-                    configuration.self(),
-                    scheduler,
-                    files.vectorStorage(),
-                    dataVolume(),
-                    cpus,
-                    configuration.region(),
-                    () -> readiness().ready())));
-            regions = closing.add(
-                    new RegionEndpoints(configuration, new RegionEndpoints.Parts(vertx, scheduler, pool, metrics)));
-            lambda = closing.add(new LambdaPort(configuration, pool, scheduler, credentials));
-            load = new LoadMeter(loadSources(), scheduler);
-            ObjectStores plain = configuration.objectStore().open();
+            // The node assumes the initial placement until it learns the actual one.
+            Placements placements = new Placements(
+                    Placement.initial(configuration.members(), directory.groups(configuration.groups())));
+            engines = closing.add(adapters.openEngines(directory, encryption.ring(), placements, tls));
+            network = closing.add(adapters.openNetwork(tls));
+            CpuUsage cpus = adapters.cpus();
+            pool = closing.add(poolMember(directory, placements, cpus));
+            runner = new BackgroundRunner(scheduler, pool.router().admission().budget());
+            regions = network.connectToRegions(scheduler, pool.clock()::millis);
+            SinkWiring sinks = closing.add(new SinkWiring(configuration, pool, runner, credentials));
+            load = new LoadMeter(loadSources(cpus), scheduler);
+            ObjectStores plain = network.openObjectStores();
             objectStores = closing.add(encryption.protect(plain, pool.membership()::poolId));
-            storeCheck = closing.add(storeCheck(plain));
-            OperatorConnection operator = operator(token);
+            storeCheck = new ObjectStoreProbe(
+                    objectStores.ofPool(),
+                    configuration.node(),
+                    new MissingKeys(plain.ofPool(), encryption.ring())::find);
+            OperatorConnection operator = network.connectToOperator(token);
             Provisioning provisioning = provisioning(operator);
             access = accessControl(operator, directory);
-            BackgroundRunner runner = backgroundRunner();
             work = new BackgroundWork(
-                    new BackgroundWork.Parts(
-                            pool,
-                            runner,
-                            sinks(runner),
-                            deliveryMetrics,
-                            tableMetrics::expired,
-                            objectStores,
-                            new ScratchDirectory(
-                                    directory.scratch(), configuration.diskReserveBytes(), encryption.isEnabled()),
-                            new AttemptJournal(directory.attempts()),
-                            new BackgroundWork.Storage(store, store.compactions()),
-                            archiveMetrics,
-                            importExportContext(model, provisioning),
-                            regions.outside(provisioning, model)),
+                    workParts(directory, sinks, provisioning, model),
                     workLimits(),
-                    credentials);
-            deliveryMetrics.watch(work.deliveries()::statuses, metrics);
+                    source -> network.openSource(source, credentials, pool.clock()::timestampMillis));
             pool.locals().onChanges(work.deliveries()::changed);
             listenForMembers();
             registerMetrics();
-            createServers(token, model.join(), provisioning);
+            ports = closing.add(network.listen(endpoints(token, model.join(), provisioning, sinks)));
         } catch (RuntimeException failure) {
             closing.closeAll();
             throw failure;
         }
     }
 
-    private void createServers(AdminToken token, ApiModel model, Provisioning provisioning) {
-        TableDefinitionJson definitions = new TableDefinitionJson(model);
-        if (!configuration.isStandalone()) {
-            startAdminServer(token, definitions);
-        }
-        Api.Settings settings = ClientPorts.settings(configuration, tls.apiKey(), encryption.isEnabled());
-        clients = new ClientPorts(
-                configuration, Api.servers(vertx, model, apiParts(extension.decorate(provisioning)), settings));
-        extension.attach(
-                new NodeExtension.Host(pool, clients.servers(), definitions, scheduler::runNow, work.deliveries()));
+    private PoolMember poolMember(NodeDirectory directory, Placements placements, CpuUsage cpus) {
+        return new PoolMember(new PoolMember.Parts(
+                directory,
+                engines.store(),
+                engines.consensus(),
+                placements,
+                configuration.self(),
+                scheduler,
+                engines.vectors(),
+                engines.volume(),
+                cpus,
+                configuration.region(),
+                () -> readiness().ready()));
     }
 
-    private ImportExportContext importExportContext(CompletableFuture<ApiModel> model, Provisioning provisioning) {
-        return new ImportExportContext(
-                model::join, provisioning, configuration.region(), new BulkPutAuthorizer(access.access(), model::join));
+    private BackgroundWork.Parts workParts(
+            NodeDirectory directory, SinkWiring sinks, Provisioning provisioning, CompletableFuture<ApiModel> model) {
+        return new BackgroundWork.Parts(
+                pool,
+                runner,
+                sinks.consumers(network.poster(), deliveryMetrics),
+                deliveryMetrics,
+                tableMetrics::expired,
+                objectStores,
+                new ScratchDirectory(directory.scratch(), configuration.diskReserveBytes(), encryption.isEnabled()),
+                new AttemptJournal(directory.attempts()),
+                new BackgroundWork.Storage(engines.store(), engines.compactions()),
+                archiveMetrics,
+                new ImportExportContext(
+                        model::join,
+                        provisioning,
+                        configuration.region(),
+                        new BulkPutAuthorizer(access.access(), model::join)),
+                new RegionWork.Dependencies(
+                        configuration.region(),
+                        regions,
+                        provisioning,
+                        model.thenApply(TableDefinitionJson::new)::join,
+                        regionMetrics,
+                        configuration.regions().compareMillis(),
+                        configuration.regions().awayMillis()));
+    }
+
+    private Endpoints endpoints(AdminToken token, ApiModel model, Provisioning provisioning, SinkWiring sinks) {
+        TableDefinitionJson definitions = new TableDefinitionJson(model);
+        extension.attach(new NodeExtension.Host(pool, definitions, scheduler::runNow, work.deliveries()));
+        Api.Settings settings = ApiSettings.of(configuration, tls.apiKey(), encryption.isEnabled());
+        return new Endpoints(
+                configuration.isStandalone() ? null : adminEndpoint(token, definitions),
+                Api.handlers(model, apiParts(extension.decorate(provisioning)), settings),
+                work.regions(),
+                sinks.functions(),
+                this::failures,
+                scheduler,
+                metrics);
     }
 
     private Api.Parts apiParts(Provisioning provisioning) {
@@ -225,7 +244,7 @@ public final class Node implements AutoCloseable {
                 provisioning,
                 extension.decorate(pool.capacities()),
                 objectStores,
-                regions.link(),
+                regions,
                 access.access(),
                 new Requests(),
                 extension.adaptation(pool.groups()));
@@ -240,31 +259,8 @@ public final class Node implements AutoCloseable {
                 configuration.migrationSources());
     }
 
-    private ObjectStoreProbe storeCheck(ObjectStores plain) {
-        MissingKeys keys = new MissingKeys(plain.ofPool(), encryption.ring());
-        return new ObjectStoreProbe(objectStores.ofPool(), configuration.node(), keys::find);
-    }
-
-    private BackgroundRunner backgroundRunner() {
-        BackgroundBudget budget = pool.router().admission().budget();
-        store.paceExports(() -> budget.pacer(Work.SNAPSHOT));
-        consensus.paceSnapshots(() -> budget.pacer(Work.SNAPSHOT));
-        return new BackgroundRunner(scheduler, budget);
-    }
-
-    private SinkConsumers sinks(BackgroundRunner runner) {
-        return new SinkWiring(runner, closing.add(new HttpPoster(vertx)), lambda.destinations(), credentials)
-                .consumers(configuration.region(), pool.clock()::millisOrZero, deliveryMetrics);
-    }
-
-    private ResourcePressure.Volume dataVolume() {
-        File directory = configuration.dataDirectory().toFile();
-        return new ResourcePressure.Volume(
-                directory::getTotalSpace, directory::getUsableSpace, configuration.diskReserveBytes());
-    }
-
     private TlsState tlsState() {
-        return tls.state(consensus.plaintextPeers());
+        return tls.state(engines.plaintextPeers());
     }
 
     private void listenForMembers() {
@@ -272,15 +268,21 @@ public final class Node implements AutoCloseable {
         access.grantCache().registerHandlers(pool.messages());
         work.versionUpgrader().registerHandlers(pool.messages());
         pool.messages().register(work.finalArchiving()::handle, MessageKind.SHUTDOWN_POLL);
-        consensus.messenger().handle(pool.messages());
+        engines.consensus().messenger().handle(pool.messages());
     }
 
-    private void startAdminServer(AdminToken token, TableDefinitionJson definitions) {
+    private Endpoints.Admin adminEndpoint(AdminToken token, TableDefinitionJson definitions) {
         AdminPort admin = new AdminPort(configuration, pool, this::readiness);
-        new ProbeAdmin(vertx, this::readiness, service, this::failures, metrics).register(admin.routes());
-        admin.addPoolRoutes(pool.backups(objectStores.ofPool() != null), definitions);
+        ExecutorService scrapes = machine.newPool("metrics", 2, Integer.MAX_VALUE);
+        closing.add(scrapes::shutdownNow);
+        new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics).register(admin.routes());
+        admin.addPoolRoutes(pool.backups(objectStores.ofPool() != null), definitions, scheduler);
         addStatusSections(admin.status());
-        closing.add(admin.open(vertx, token, tls, this::tlsState, service));
+        return admin.endpoint(token, this::tlsState, service);
+    }
+
+    private List<RegionContact> contacts() {
+        return regions.others().stream().map(regions::contact).toList();
     }
 
     private void addStatusSections(NodeStatus status) {
@@ -296,7 +298,7 @@ public final class Node implements AutoCloseable {
         status.add(StatusSections.tls(this::tlsState));
         status.add(StatusSections.access(access::state));
         status.add(StatusSections.encryption(encryption::state));
-        status.add(StatusSections.regions(regions::contacts));
+        status.add(StatusSections.regions(this::contacts));
         status.add(StatusSections.settings(pool.tables()::current));
         status.add(StatusSections.placement(
                 pool.placements(),
@@ -304,17 +306,12 @@ public final class Node implements AutoCloseable {
                         RebalancePlanner.remainingMoves(placement, pool.loads().loads())));
     }
 
-    /** Returns null if the pool has no operator. */
-    private OperatorConnection operator(AdminToken token) {
-        return configuration.provisioningUrl() == null
-                ? null
-                : closing.add(new OperatorConnection(vertx, configuration.provisioningUrl(), token, tls.operator()));
-    }
-
     private Provisioning provisioning(OperatorConnection operatorOrNull) {
         return operatorOrNull == null
                 ? new CatalogueProvisioning(
-                        pool.tables(), new TableHoldGate(pool.tables(), pool.router(), objectStores.ofPool() != null))
+                        pool.tables(),
+                        new TableHoldGate(pool.tables(), pool.router(), objectStores.ofPool() != null),
+                        scheduler)
                 : new OperatorProvisioning(operatorOrNull, pool.tables(), scheduler);
     }
 
@@ -326,18 +323,20 @@ public final class Node implements AutoCloseable {
     }
 
     private void registerMetrics() {
-        new PoolCollectors(pool, consensus, store, work, () -> readiness().ready()).register(metrics);
-        metrics.register(new CertificateMetrics(this::tlsState, System::currentTimeMillis));
+        new PoolCollectors(pool, engines, work, () -> readiness().ready()).register(metrics);
+        metrics.register(new CertificateMetrics(this::tlsState, machine::epochMillis));
         metrics.register(new TaskMetrics(scheduler::taskHealth));
-        ProcessMetrics.register(metrics);
+        metrics.register(new AntiEntropyMetrics(pool.tables()::current));
+        deliveryMetrics.watch(work.deliveries()::statuses, metrics);
+        regionMetrics.watch(this::contacts, work.deliveries()::statuses, machine::epochMillis, metrics);
     }
 
-    private LoadMeter.Sources loadSources() {
+    private LoadMeter.Sources loadSources(CpuUsage cpus) {
         return new LoadMeter.Sources(
                 cpus,
                 tableMetrics::allReadUnits,
                 tableMetrics::allWriteUnits,
-                () -> pool.router().rejected() + clients.rejected(),
+                () -> pool.router().rejected() + ports.rejected(),
                 pool.resourcePressure()::disk);
     }
 
@@ -357,40 +356,43 @@ public final class Node implements AutoCloseable {
      */
     public void start() {
         refreshing.startNow();
-        scheduler.register(consensus.purgeMonitor());
-        consensus.purgeEarlyWhile(() -> pool.resourcePressure().disk().low());
-        tls.watch(scheduler, consensus::renewConnections);
-        selfCheck.watch("scheduler", task -> scheduler.schedule(task, 0));
-        selfCheck.start();
+        engines.start(pool, scheduler);
         pool.recovery().requireEpoch(configuration.recoveryEpoch(), configuration.recoveryPoolId());
         pool.start();
-        encryption.start(pool, store, consensus, scheduler);
+        encryption.start(pool, engines.encryptedFiles(), scheduler);
         work.start();
-        storeCheck.start(scheduler::register);
+        startStoreCheck();
         load.start();
         Membership membership = pool.membership();
         membership.start();
         if (configuration.autoBootstrap() && membership.poolId().isEmpty()) {
-            membership.form(UUID.randomUUID().toString());
+            membership.form(machine.uuid().toString());
         }
         membership
                 .complete()
-                .thenCompose(ignored -> PortException.withPortName(
-                        configuration,
-                        "region",
-                        configuration.regions().port(),
-                        regions.start(work, clients.forwarded())))
+                .thenCompose(ignored -> ports.openToRegions())
                 .thenCompose(ignored -> extension.prepare())
-                .thenCompose(ignored -> lambda.start(vertx))
-                .thenCompose(ignored -> clients.start(selfCheck))
-                .whenComplete((port, failure) -> {
+                .thenCompose(ignored -> ports.openToClients())
+                .whenComplete((opened, failure) -> {
                     if (failure == null) {
-                        LOG.info("serving the API address={} port={}", configuration.address(), port);
                         serving.complete(null);
                     } else {
                         serving.completeExceptionally(failure);
                     }
                 });
+    }
+
+    private void startStoreCheck() {
+        if (objectStores.ofPool() != null) {
+            Executor lane = runner.lane("object-store-check", 1);
+            new PeriodicTask(
+                            "object-store-check",
+                            ObjectStoreProbe.PERIOD_MILLIS,
+                            scheduler,
+                            () -> CompletableFuture.runAsync(storeCheck::poll, lane))
+                    .withDelay(storeCheck::delayMillis)
+                    .startAfter(FIRST_STORE_CHECK_MILLIS);
+        }
     }
 
     /** Completes when the API is served, or exceptionally if startup fails. */
@@ -400,7 +402,7 @@ public final class Node implements AutoCloseable {
 
     /** Completes with the reason when the process must be restarted. */
     public CompletionStage<String> restartRequired() {
-        return selfCheck.restartRequired();
+        return ports.restartRequired();
     }
 
     private void refresh() {
@@ -412,7 +414,7 @@ public final class Node implements AutoCloseable {
         tableMetrics.retainTables(existing);
         deliveryMetrics.retainTables(existing);
         archiveMetrics.retainTables(existing);
-        regions.retainMetricsOf(existing);
+        regionMetrics.retainTables(existing);
         pool.hotKeys().counters().refresh();
     }
 
@@ -424,7 +426,7 @@ public final class Node implements AutoCloseable {
         if (readiness.ready() && !pool.vectors().areLoaded()) {
             return Readiness.not("the vector indexes are still loading");
         }
-        return readiness.ready() && !clients.isListening()
+        return readiness.ready() && (ports == null || !ports.isListening())
                 ? Readiness.not("the API port is not listening yet")
                 : readiness;
     }
@@ -436,29 +438,26 @@ public final class Node implements AutoCloseable {
 
     /**
      * Stops gracefully; see the class comment. Blocks for {@link #DRAIN_MILLIS} or
-     * {@link Configuration#stopDelayMillis}, whichever is longer, and {@link #API_DRAIN} at most, and then for final
+     * {@link Configuration#stopDelayMillis}, whichever is longer, then while the ports drain, and then for final
      * archiving, which has its own deadline.
      */
     @Override
     public void close() {
         stopping = true;
-        selfCheck.close();
         work.finalArchiving().announceShutdown();
-        CompletableFuture<Void> receivesNoClients = new CompletableFuture<>();
-        scheduler.schedule(() -> receivesNoClients.complete(null), configuration.stopDelayMillis());
-        clients.windDown();
+        CompletableFuture<Void> receivesNoClients = scheduler.after(configuration.stopDelayMillis());
+        ports.windDown();
         await(pool.leadership().drain(DRAIN_MILLIS));
         pool.leadership().close();
-        if (clients.isListening()) {
+        if (ports.isListening()) {
             await(receivesNoClients);
-            await(lambda.drain());
-            await(clients.stop(API_DRAIN));
+            await(ports.drain());
         }
         if (!configuration.isStandalone() && !pool.isFenced()) {
             // The standalone server keeps its archives on its own disk, and a fenced member's data is obsolete.
             await(work.finalArchiving().awaitArchived());
         }
-        regions.stop();
+        ports.closeToRegions();
         load.close();
         work.close();
         pool.stop();
@@ -487,6 +486,6 @@ public final class Node implements AutoCloseable {
     }
 
     List<Replica> replicas() {
-        return consensus.replicas();
+        return engines.consensus().replicas();
     }
 }

@@ -20,18 +20,16 @@ public interface NodeExtension {
     /**
      * The components of the node that an extension may use.
      *
-     * @param servers the client-facing servers
      * @param runNow begins the next run of the named periodic task at once
      */
     record Host(
-            PoolMember pool,
-            Api.Servers servers,
-            TableDefinitionJson definitions,
-            Consumer<String> runNow,
-            DeliveryScheduler deliveries) {}
+            PoolMember pool, TableDefinitionJson definitions, Consumer<String> runNow, DeliveryScheduler deliveries) {}
 
     /** Called once, before the node starts. */
     default void attach(Host host) {}
+
+    /** Called once with the client-facing servers, before they listen. */
+    default void attach(Api.Servers servers) {}
 
     /** Called when all replicas run. The client ports open when the stage completes. Must not block. */
     default CompletionStage<Void> prepare() {

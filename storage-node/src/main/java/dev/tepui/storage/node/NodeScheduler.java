@@ -1,49 +1,45 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** The production {@link Scheduler}: runs all delayed tasks of a node in real time on one daemon thread. */
-final class NodeScheduler implements Scheduler, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeScheduler.class);
-
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("scheduler").factory());
-
+/** The {@link Scheduler} of a node. It keeps track of the health and the next run of each background task. */
+final class NodeScheduler implements Scheduler {
+    private final Timing timer;
+    private final Machine machine;
     private final Map<String, TaskMonitor> tasks = new ConcurrentSkipListMap<>();
     private final Map<String, Runnable> nextRuns = new ConcurrentHashMap<>();
 
-    NodeScheduler() {
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    NodeScheduler(Timing timer, Machine machine) {
+        this.timer = timer;
+        this.machine = machine;
+    }
+
+    @Override
+    public Machine machine() {
+        return machine;
     }
 
     @Override
     public long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        return timer.nowMillis();
     }
 
     @Override
     public long nowNanos() {
-        return System.nanoTime();
+        return timer.nowNanos();
     }
 
     @Override
     public void schedule(Runnable task, long delayMillis) {
-        try {
-            timer.schedule(() -> runLogged(task), delayMillis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException stopping) {
-            LOG.debug("discarded a task because the node is stopping");
-        }
+        timer.schedule(task, delayMillis);
     }
 
     @Override
@@ -74,18 +70,5 @@ final class NodeScheduler implements Scheduler, AutoCloseable {
     /** The health of all background tasks that have started. */
     List<TaskMonitor.Health> taskHealth() {
         return tasks.values().stream().map(TaskMonitor::health).toList();
-    }
-
-    private static void runLogged(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException failure) {
-            LOG.error("a scheduled task failed", failure);
-        }
-    }
-
-    @Override
-    public void close() {
-        timer.shutdown();
     }
 }

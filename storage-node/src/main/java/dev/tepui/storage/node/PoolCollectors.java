@@ -2,8 +2,6 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.group.consensus.raft.RaftConsensus;
-import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.node.metrics.AdmissionMetrics;
 import dev.tepui.storage.node.metrics.HotKeyMetrics;
 import dev.tepui.storage.node.metrics.MigrationMetrics;
@@ -21,19 +19,19 @@ import java.util.function.BooleanSupplier;
  *
  * @param ready whether the node is ready
  */
-record PoolCollectors(
-        PoolMember pool, RaftConsensus consensus, RocksStore store, BackgroundWork work, BooleanSupplier ready) {
+record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, BooleanSupplier ready) {
     void register(CollectorRegistry metrics) {
+        Engines.Statistics statistics = engines.statistics();
         metrics.register(new NodeMetrics(new NodeMetrics.Sources(
                 pool::replicas,
                 new NodeMetrics.Raft(
-                        consensus::logMemoryBytes,
-                        consensus::proposalsInFlight,
-                        group -> consensus
+                        statistics.logMemoryBytes(),
+                        statistics.proposalsInFlight(),
+                        group -> engines.consensus()
                                 .replica(group)
                                 .map(Replica::applyingNanos)
                                 .orElse(0L)),
-                store,
+                engines.store(),
                 pool.router()::callsInFlight,
                 work.sweeping()::lagSeconds,
                 new NodeMetrics.Recovery(work.recovery()::recovered, work.recovery()::oldestSeconds),
@@ -45,8 +43,7 @@ record PoolCollectors(
                 pool.placements()::poolVersion,
                 pool.clock()::ownAheadMillis,
                 Node.version())));
-        metrics.register(new WritePathMetrics(new WritePathMetrics.Sources(
-                consensus.logSyncLatency(), consensus.commitLatency(), consensus::leaderChanges, store::writeStalls)));
+        metrics.register(new WritePathMetrics(statistics.writePath()));
         metrics.register(new AdmissionMetrics(pool.router().admission()));
         metrics.register(new TableSizeMetrics(
                 new TableSizeMetrics.Sources(pool.locals()::catalogue, pool.router(), pool::leads, pool.locals())));

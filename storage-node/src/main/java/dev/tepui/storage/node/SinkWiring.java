@@ -5,17 +5,73 @@ import dev.tepui.storage.background.sink.Poster;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.background.sink.SinkObserver;
 import dev.tepui.storage.background.sink.destination.Destination;
+import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.background.sink.kafka.KafkaDestinations;
+import dev.tepui.storage.background.sink.lambda.FunctionDestinations;
+import dev.tepui.storage.background.sink.lambda.FunctionDispatcher;
+import dev.tepui.storage.background.sink.lambda.FunctionTokens;
+import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
 import dev.tepui.storage.model.identity.ExternalCredentials;
-import java.security.SecureRandom;
+import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.pool.PoolMember;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** Connects stream sinks to their HTTP, function and Kafka destinations. */
-record SinkWiring(
-        BackgroundRunner runner, Poster poster, Destination.Factory functions, ExternalCredentials credentials) {
-    SinkConsumers consumers(String region, LongSupplier epochMillis, SinkObserver observer) {
+final class SinkWiring implements AutoCloseable {
+    private static final SendOutcome NOT_SERVED = new SendOutcome.Waiting(
+            "the standalone server does not serve the Lambda Runtime API; use url with format Lambda instead");
+
+    private final Configuration configuration;
+    private final PoolMember pool;
+    private final BackgroundRunner runner;
+    private final ExternalCredentials credentials;
+    private final FunctionDispatcher dispatcher;
+    private final FunctionTokens tokens;
+
+    /** Registers the member messages of function sinks. */
+    SinkWiring(Configuration configuration, PoolMember pool, BackgroundRunner runner, ExternalCredentials credentials) {
+        this.configuration = configuration;
+        this.pool = pool;
+        this.runner = runner;
+        this.credentials = credentials;
+        tokens = FunctionTokens.of(pool.locals()::catalogue, credentials);
+        dispatcher = new FunctionDispatcher(
+                pool.self().address(),
+                () -> pool.placements().get().members().members().stream()
+                        .map(Member::address)
+                        .toList(),
+                pool.consensus().messenger(),
+                runner);
+        dispatcher.registerHandlers(pool.messages());
+        dispatcher.start();
+    }
+
+    SinkConsumers consumers(Poster poster, SinkObserver observer) {
+        String region = configuration.region();
+        LongSupplier epochMillis = pool.clock()::millisOrZero;
+        Destination.Factory functions = configuration.isStandalone()
+                ? (table, sink) -> (from, changes) -> CompletableFuture.completedFuture(NOT_SERVED)
+                : new FunctionDestinations(dispatcher, tokens, region);
         Destination.Factory kafka = new KafkaDestinations(runner, credentials, region, epochMillis);
         return new SinkConsumers(new SinkConsumers.Parts(
-                poster, credentials, functions, kafka, region, epochMillis, new SecureRandom(), observer));
+                poster,
+                credentials,
+                functions,
+                kafka,
+                region,
+                epochMillis,
+                runner.machine().random(),
+                observer));
+    }
+
+    /** Returns what the Lambda Runtime API serves. */
+    RuntimeApiServer.Parts functions() {
+        return new RuntimeApiServer.Parts(dispatcher, tokens, configuration.region(), runner.machine()::epochMillis);
+    }
+
+    @Override
+    public void close() {
+        dispatcher.close();
     }
 }

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** Holds the state machines of this node's replicas and serves reads from them. Thread-safe. */
@@ -45,6 +46,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     private final Consensus consensus;
     private final Placements placements;
     private final Member self;
+    private final LongSupplier nanos;
     private final VectorMemory vectorMemory;
     private final LargeItemPermits largeItems =
             new LargeItemPermits(Runtime.getRuntime().maxMemory());
@@ -111,6 +113,15 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         }
     }
 
+    /** The dependencies. {@code nanos} is a monotonic clock. */
+    record Parts(
+            Store store,
+            Consensus consensus,
+            Placements placements,
+            Member self,
+            VectorMemory vectorMemory,
+            LongSupplier nanos) {}
+
     /**
      * Creates an instance with no replicas.
      *
@@ -118,12 +129,13 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
      * @param self this node
      * @param vectorMemory the vector memory that all groups share
      */
-    LocalGroups(Store store, Consensus consensus, Placements placements, Member self, VectorMemory vectorMemory) {
-        this.store = store;
-        this.consensus = consensus;
-        this.placements = placements;
-        this.self = self;
-        this.vectorMemory = vectorMemory;
+    LocalGroups(Parts parts) {
+        this.nanos = parts.nanos();
+        this.store = parts.store();
+        this.consensus = parts.consensus();
+        this.placements = parts.placements();
+        this.self = parts.self();
+        this.vectorMemory = parts.vectorMemory();
         this.memory = new MemoryView(store);
         PendingBootstrap.all(store).forEach(bootstrap -> bootstraps.put(bootstrap.child(), bootstrap));
     }
@@ -369,9 +381,9 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         if (local == null) {
             throw new IllegalStateException("this member has no replica of " + Replica.nameOf(group));
         }
-        long begin = System.nanoTime();
+        long begin = nanos.getAsLong();
         ReadReply response = local.machine.respond(read, view);
-        local.readingNanos.add(System.nanoTime() - begin);
+        local.readingNanos.add(nanos.getAsLong() - begin);
         if (local != local(group)) {
             throw new IllegalStateException("this member no longer has a replica of " + Replica.nameOf(group));
         }

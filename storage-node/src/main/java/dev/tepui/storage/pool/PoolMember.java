@@ -37,17 +37,11 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.ProtectedGroups;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.pool.protection.VectorWrites;
-import java.security.SecureRandom;
+import dev.tepui.storage.task.Machine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
-import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -82,11 +76,10 @@ public final class PoolMember implements AutoCloseable {
             BooleanSupplier ready) {}
 
     private final Parts parts;
-    private final ThreadPoolExecutor readers = readers("read-", READ_THREADS);
-    private final ThreadPoolExecutor searchers =
-            readers("search-", Runtime.getRuntime().availableProcessors());
-    private final ExecutorService blocking = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("membership").factory());
+    private final Machine machine;
+    private final ExecutorService readers;
+    private final ExecutorService searchers;
+    private final ExecutorService blocking;
     private final MessageDispatcher messages = new MessageDispatcher();
     private final LocalGroups locals;
     private final Router router;
@@ -107,9 +100,19 @@ public final class PoolMember implements AutoCloseable {
     /** Creates the components; {@link #start} starts them. */
     public PoolMember(Parts parts) {
         this.parts = parts;
+        machine = parts.scheduler().machine();
+        readers = machine.newPool("read", READ_THREADS, READS_WAITING_MAX);
+        searchers = machine.newPool("search", machine.processors(), READS_WAITING_MAX);
+        blocking = machine.newPool("membership", 1, Integer.MAX_VALUE);
         Consensus consensus = parts.consensus();
         Placements placements = parts.placements();
-        locals = new LocalGroups(parts.store(), consensus, placements, parts.self(), parts.vectors.memory());
+        locals = new LocalGroups(new LocalGroups.Parts(
+                parts.store(),
+                consensus,
+                placements,
+                parts.self(),
+                parts.vectors.memory(),
+                parts.scheduler()::nowNanos));
         vectors = newVectors();
         router = newRouter();
         resourcePressure = new ResourcePressure(new ResourcePressure.Parts(
@@ -152,20 +155,13 @@ public final class PoolMember implements AutoCloseable {
                 locals::readingNanos,
                 resourcePressure::disk));
         leadership = new LeadershipBalancer(members, loads::leader);
-        tables = new ReplicatedTables(
-                        router,
-                        () -> router.barrier(Replica.CATALOGUE),
-                        new ReplicatedTables.Follower(locals::catalogue, () -> locals.appliedIndex(Replica.CATALOGUE)),
-                        parts.scheduler(),
-                        new ReplicatedTables.Identity(
-                                UUID::randomUUID, this::epochMillis, this::poolId, parts.region()))
-                .withVectorMemoryCheck(new VectorMemoryCheck(router, this::roomForVectors));
+        tables = newTables();
         clock = new PoolClock(new PoolClock.Parts(
                 placements.get().members(),
                 parts.self(),
                 consensus.messenger(),
                 parts.scheduler(),
-                System::currentTimeMillis));
+                machine::epochMillis));
         capacityClient = capacityClient();
         tokenBuckets = new LocalTokenBuckets(
                 parts.self().address(),
@@ -184,6 +180,16 @@ public final class PoolMember implements AutoCloseable {
         capacityClient.registerHandlers(messages);
         loads.registerHandlers(messages);
         hotKeys.registerHandlers(messages);
+    }
+
+    private Tables newTables() {
+        return new ReplicatedTables(
+                        router,
+                        () -> router.barrier(Replica.CATALOGUE),
+                        new ReplicatedTables.Follower(locals::catalogue, () -> locals.appliedIndex(Replica.CATALOGUE)),
+                        parts.scheduler(),
+                        new ReplicatedTables.Identity(machine::uuid, this::epochMillis, this::poolId, parts.region()))
+                .withVectorMemoryCheck(new VectorMemoryCheck(router, this::roomForVectors));
     }
 
     private HotKeyCollector hotKeyCollector() {
@@ -208,11 +214,11 @@ public final class PoolMember implements AutoCloseable {
                 parts.placements()::poolVersion,
                 parts.scheduler(),
                 new Admission(
-                        parts.scheduler(), parts.cpus().count(), parts.cpus().load()),
+                        parts.scheduler(), machine.processors(), parts.cpus().load()),
                 readers,
                 searchers,
-                new RequestFactory(new SecureRandom(), this::epochMillis),
-                new Random(),
+                new RequestFactory(machine.random(), this::epochMillis),
+                machine.random(),
                 RetryLimits.standard()));
     }
 
@@ -250,18 +256,6 @@ public final class PoolMember implements AutoCloseable {
                 parts.scheduler(),
                 parts.placements()::poolVersion,
                 locals::catalogue));
-    }
-
-    private static ThreadPoolExecutor readers(String name, int threads) {
-        ThreadPoolExecutor readers = new ThreadPoolExecutor(
-                threads,
-                threads,
-                60,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(READS_WAITING_MAX),
-                Thread.ofPlatform().daemon().name(name, 0).factory());
-        readers.allowCoreThreadTimeOut(true);
-        return readers;
     }
 
     /** Dispatches the requests of other members. Subsystems outside this class register their own handlers here. */
@@ -368,7 +362,7 @@ public final class PoolMember implements AutoCloseable {
                 hasObjectStore,
                 parts.placements()::poolVersion,
                 this::epochMillis,
-                new SecureRandom()::nextInt);
+                machine.random()::nextInt);
     }
 
     /** Which members hold which groups, and the pool's version. */

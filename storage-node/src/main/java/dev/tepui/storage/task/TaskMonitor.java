@@ -69,11 +69,6 @@ public final class TaskMonitor {
         reset();
     }
 
-    /** Creates the monitor of a task that runs in real time on its own thread. */
-    public TaskMonitor(String task, long periodMillis) {
-        this(task, periodMillis, () -> Duration.ofNanos(System.nanoTime()).toMillis());
-    }
-
     /** Counts the age of the last success from now. */
     public synchronized void reset() {
         long now = monotonicMillis.getAsLong();

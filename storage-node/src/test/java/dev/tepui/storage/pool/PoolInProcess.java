@@ -20,8 +20,8 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.simulation.LocalScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -293,7 +293,7 @@ final class PoolInProcess implements AutoCloseable {
     }
 
     /** A real-time scheduler that shortens polling intervals of half a second or more. */
-    private static final class RealTime implements Scheduler {
+    private static final class RealTime implements LocalScheduler {
         private static final long SELDOM_MILLIS = 500;
 
         private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(

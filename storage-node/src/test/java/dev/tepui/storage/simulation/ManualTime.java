@@ -1,13 +1,12 @@
 package dev.tepui.storage.simulation;
 
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.Comparator;
 import java.util.Queue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Like {@link VirtualTime}, for code on several threads. Tasks run on the thread that lets time pass. */
-public final class ManualTime implements Scheduler {
+public final class ManualTime implements LocalScheduler {
     private record Task(long dueMillis, Runnable work) {}
 
     private final Queue<Task> tasks = new PriorityBlockingQueue<>(1, Comparator.comparingLong(Task::dueMillis));

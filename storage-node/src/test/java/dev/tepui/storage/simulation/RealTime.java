@@ -1,11 +1,10 @@
 package dev.tepui.storage.simulation;
 
-import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A scheduler on the real clock, for tests of code that blocks threads. */
-public final class RealTime implements Scheduler, AutoCloseable {
+public final class RealTime implements LocalScheduler, AutoCloseable {
     private volatile boolean isClosed;
 
     @Override

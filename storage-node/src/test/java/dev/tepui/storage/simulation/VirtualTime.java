@@ -1,6 +1,5 @@
 package dev.tepui.storage.simulation;
 
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,7 +8,7 @@ import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
 /** A simulated clock and scheduler that jumps to the next task. Not thread-safe. */
-public final class VirtualTime implements Scheduler {
+public final class VirtualTime implements LocalScheduler {
     private record Task(long dueMillis, long order, Runnable work) {}
 
     private final PriorityQueue<Task> tasks =

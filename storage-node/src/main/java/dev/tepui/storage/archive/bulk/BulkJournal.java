@@ -52,12 +52,12 @@ public record BulkJournal(ObjectStore store, String pool, String job) {
         return allJobs() + job + "/" + name;
     }
 
-    /** Stores a listing under a new name. */
-    public BulkProgress.Input putInput(List<ObjectStore.Entry> objects) {
+    /** Stores a listing under a name that is made of a random {@code id}. */
+    public BulkProgress.Input putInput(List<ObjectStore.Entry> objects, UUID id) {
         BinaryWriter out = new BinaryWriter(1024).putByte(VERSION).putVarint(objects.size());
         objects.forEach(
                 object -> out.putString(object.name()).putVarint(object.bytes()).putString(object.etag()));
-        String listing = "input-" + UUID.randomUUID();
+        String listing = "input-" + id;
         store.put(path(listing), out.toByteArray());
         return new BulkProgress.Input(
                 listing, objects.stream().mapToLong(ObjectStore.Entry::bytes).sum());

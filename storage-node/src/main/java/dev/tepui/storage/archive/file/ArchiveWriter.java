@@ -9,6 +9,7 @@ import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.pool.GroupLayout;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Writes a group's part of an archive. Rewriting an object is harmless, and so are two concurrent writers that both
@@ -35,9 +36,10 @@ public final class ArchiveWriter {
      * @param keys the table's key codec
      * @param from all changes up to this position had been applied when reading started; later ones must be added to
      *     the archive
+     * @param attempt random, so that concurrent copies write different objects
      */
-    public FullCopy copy(KeyCodec keys, Position from) {
-        return new FullCopy(directory, keys, from);
+    public FullCopy copy(KeyCodec keys, Position from, UUID attempt) {
+        return new FullCopy(directory, keys, from, attempt);
     }
 
     /**

@@ -18,14 +18,15 @@ public final class FullCopy {
     private final GroupDirectory directory;
     private final KeyCodec keys;
     private final Position from;
-    private final String attempt = UUID.randomUUID().toString().substring(0, 8);
+    private final String attempt;
     private final BinaryWriter content = new BinaryWriter(1 << 16);
     private Bytes last;
     private int objects;
     private long items;
     private long bytes;
 
-    FullCopy(GroupDirectory directory, KeyCodec keys, Position from) {
+    FullCopy(GroupDirectory directory, KeyCodec keys, Position from, UUID attempt) {
+        this.attempt = attempt.toString().substring(0, 8);
         this.directory = directory;
         this.keys = keys;
         this.from = from;

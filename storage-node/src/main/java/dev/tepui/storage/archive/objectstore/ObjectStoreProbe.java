@@ -1,11 +1,6 @@
 package dev.tepui.storage.archive.objectstore;
 
-import dev.tepui.storage.task.TaskMonitor;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,11 +9,11 @@ import org.slf4j.LoggerFactory;
  * Periodically checks that the pool's object store is reachable, so that administrators learn of a failure before they
  * need a backup. The first check and each check after a failure write to the store. The others only read, which is
  * cheap and leaves nothing behind.
- *
- * <p>The probe has its own timer because {@code PeriodicTask} belongs to the {@code pool} layer, on which the
- * {@code archive} layer must not depend.
  */
-public final class ObjectStoreProbe implements AutoCloseable {
+public final class ObjectStoreProbe {
+    /** The longest pause between two checks. */
+    public static final long PERIOD_MILLIS = 300_000;
+
     /**
      * The result of the latest check.
      *
@@ -35,18 +30,10 @@ public final class ObjectStoreProbe implements AutoCloseable {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(ObjectStoreProbe.class);
-    private static final int SECONDS_TO_FIRST = 2;
-    private static final int SECONDS_AFTER_FAILURE = 30;
-    private static final int SECONDS_AFTER_SUCCESS = 300;
+    private static final long PAUSE_AFTER_FAILURE_MILLIS = 30_000;
 
     private final ObjectStore store;
     private final String name;
-    /** A dedicated thread, because a store may take minutes to respond. */
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("object-store-check").factory());
-
-    private final TaskMonitor monitor =
-            new TaskMonitor("object-store-check", TimeUnit.SECONDS.toMillis(SECONDS_AFTER_SUCCESS));
     private final Supplier<String> missingKeys;
 
     private volatile String failure;
@@ -54,7 +41,7 @@ public final class ObjectStoreProbe implements AutoCloseable {
     private boolean written;
 
     /**
-     * Creates the probe; {@link #start} starts it.
+     * Creates the probe.
      *
      * @param store the object store; null if there is none
      * @param member this member's unique name
@@ -66,22 +53,13 @@ public final class ObjectStoreProbe implements AutoCloseable {
         this.name = "checks/" + member;
     }
 
-    /** Starts the checks, and registers their monitor. An unreachable store is their result, not their failure. */
-    public void start(Consumer<TaskMonitor> registry) {
-        if (store != null) {
-            registry.accept(monitor);
-            thread.schedule(this::pollAgain, SECONDS_TO_FIRST, TimeUnit.SECONDS);
-        }
+    /** Returns the pause before the next check. */
+    public long delayMillis() {
+        return failure == null && missingKey == null ? PERIOD_MILLIS : PAUSE_AFTER_FAILURE_MILLIS;
     }
 
-    private void pollAgain() {
-        monitor.run(this::poll);
-        int seconds = failure == null && missingKey == null ? SECONDS_AFTER_SUCCESS : SECONDS_AFTER_FAILURE;
-        thread.schedule(this::pollAgain, seconds, TimeUnit.SECONDS);
-    }
-
-    /** Runs one check. */
-    void poll() {
+    /** Runs one check, which may block for minutes. An unreachable store is its result, not its failure. */
+    public void poll() {
         try {
             if (!written) {
                 store.put(name, "Tepui write check".getBytes(StandardCharsets.UTF_8));
@@ -106,10 +84,5 @@ public final class ObjectStoreProbe implements AutoCloseable {
     /** Returns the latest result. Non-blocking. */
     public State state() {
         return new State(store != null, failure, null, missingKey);
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
     }
 }

@@ -50,7 +50,8 @@ final class FullCopyWriter {
     CopyResult run(BooleanSupplier wanted) {
         KeyCodec.Range next = group.owned();
         GroupReader.ItemCount began = group.count(table.number());
-        FullCopy copy = writer.copy(KeyCodec.of(table), began.at());
+        FullCopy copy = writer.copy(
+                KeyCodec.of(table), began.at(), parts.scheduler().machine().uuid());
         while (next != null) {
             ReadReply.Page page = group.items(
                     table.number(), next, parts.catalogue().current().get().poolVersion());

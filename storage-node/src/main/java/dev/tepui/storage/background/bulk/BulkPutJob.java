@@ -76,7 +76,9 @@ public final class BulkPutJob implements JobWork {
         if (progress(job).input() == null && job.stopReason() == null) {
             BulkPutRequest.Input input = parts.request(job).input();
             List<ObjectStore.Entry> objects = new InputObjects(input, parts.buckets()).list();
-            BulkProgress.Input listed = parts.journals().apply(job.id()).putInput(objects);
+            BulkProgress.Input listed = parts.journals()
+                    .apply(job.id())
+                    .putInput(objects, parts.runner().machine().uuid());
             commands.submit(new Command.RecordBulkInput(job.id(), listed));
         }
         Job claimed = commands.submit(new Command.ClaimBulkPart(job.id(), part));

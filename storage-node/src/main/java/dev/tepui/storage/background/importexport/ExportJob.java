@@ -40,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -56,7 +57,8 @@ record ExportJob(
         ScratchSpace.Factory scratch,
         Supplier<Catalogue> catalogue,
         Function<Job, ArchiveEnds.End> ends,
-        Supplier<Shape> request)
+        Supplier<Shape> request,
+        LongSupplier epochMillis)
         implements JobWork {
     /** The cost of decoding and formatting an item. Its bytes are also decompressed and compressed again. */
     private static final int ITEM_MICROS = 10;
@@ -191,7 +193,7 @@ record ExportJob(
         ExportFolder folder = wanted.folder(job.id());
         putManifest(bucket, folder.files(), readFileLists(job));
         ExportRequest.Times times = new ExportRequest.Times(
-                job.beganAtMillis(), System.currentTimeMillis(), export.fromMillis(), export.toMillis());
+                job.beganAtMillis(), epochMillis.getAsLong(), export.fromMillis(), export.toMillis());
         ExportRequest.ExportResult written = new ExportRequest.ExportResult(
                 export.tableArn(),
                 export.archive().table(),

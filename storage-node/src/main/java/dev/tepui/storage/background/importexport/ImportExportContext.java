@@ -49,14 +49,20 @@ public record ImportExportContext(
                         scratch,
                         pool.tables()::current,
                         new ArchiveEnds(pool.groups(), pool.tables()::current, pool.clock()::timestampMillis)::of,
-                        () -> model.get().input("ExportTableToPointInTime")),
+                        () -> model.get().input("ExportTableToPointInTime"),
+                        pool.clock()::timestampMillis),
                 Job.Import.class,
                 new ImportJob(new ImportJob.Parts(
                         pool.groups(),
                         runner,
                         pool.tables(),
                         stores,
-                        new ImportTableCreator(pool.tables(), pool.groups(), provisioning, region),
+                        new ImportTableCreator(
+                                pool.tables(),
+                                pool.groups(),
+                                provisioning,
+                                region,
+                                runner.machine().random()),
                         model)));
     }
 }

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 /**
  * Creates the target table of an import.
@@ -25,7 +25,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param provisioning creates tables
  * @param region the region in ARNs
  */
-record ImportTableCreator(Tables tables, Groups groups, Provisioning provisioning, String region) {
+record ImportTableCreator(
+        Tables tables, Groups groups, Provisioning provisioning, String region, RandomGenerator random) {
     String importArn(Job job, String table) {
         return "arn:aws:dynamodb:" + region + ":000000000000:table/" + table + "/import/" + job.id();
     }
@@ -69,7 +70,7 @@ record ImportTableCreator(Tables tables, Groups groups, Provisioning provisionin
             return CompletableFuture.completedFuture(null);
         }
         // A different number marks the attempt as a retry of the same request.
-        int number = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
+        int number = random.nextInt(Integer.MAX_VALUE);
         UUID request = UUID.nameUUIDFromBytes(job.id().getBytes(StandardCharsets.UTF_8));
         return provisioning.restore(definition, source, new Attempt(request, number, fence));
     }

@@ -53,8 +53,8 @@ public final class AttemptJournal {
     }
 
     /** Records an attempt before it begins. */
-    Entry add(String job, int part) {
-        Entry entry = new Entry(job, new Job.Attempt(part, UUID.randomUUID().toString()));
+    Entry add(String job, int part, UUID attempt) {
+        Entry entry = new Entry(job, new Job.Attempt(part, attempt.toString()));
         try {
             Files.createDirectories(directory);
             Files.createFile(file(entry));

@@ -55,7 +55,8 @@ public final class CrashGuard {
 
             @Override
             public Job.Counts run(Job job, int part) throws InterruptedException {
-                AttemptJournal.Entry entry = journal.add(job.id(), part);
+                AttemptJournal.Entry entry =
+                        journal.add(job.id(), part, parts.runner().machine().uuid());
                 try {
                     return work.run(job, part);
                 } finally {

@@ -20,9 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -82,7 +80,7 @@ public final class JobScheduler {
     private final Parts parts;
     private final Map<Class<? extends Job.Work>, JobWork> works;
     private final PeriodicTask rounds;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Map<Task, Running> running = new ConcurrentHashMap<>();
     private final Map<Task, Backoff> pauses = new ConcurrentHashMap<>();
     private final Map<Task, String> waiting = new ConcurrentHashMap<>();
@@ -104,7 +102,7 @@ public final class JobScheduler {
     /** Stops starting tasks. The runner stops those in progress. */
     public void close() {
         rounds.close();
-        closed.countDown();
+        closed.complete(null);
     }
 
     private CompletionStage<Void> round() {
@@ -138,7 +136,7 @@ public final class JobScheduler {
     }
 
     private synchronized void beginSome(Catalogue catalogue, List<Task> wanted) {
-        if (closed.getCount() == 0) {
+        if (closed.isDone()) {
             return;
         }
         long now = parts.runner().nowMillis();
@@ -349,7 +347,7 @@ public final class JobScheduler {
                 LOG.info(
                         "cannot record a job's progress in the catalogue; retrying reason={}",
                         failure.getCause().toString());
-                if (closed.await(RetryPolicy.PAUSE_MIN_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (parts.runner().machine().await(closed, RetryPolicy.PAUSE_MIN_MILLIS)) {
                     return;
                 }
             }

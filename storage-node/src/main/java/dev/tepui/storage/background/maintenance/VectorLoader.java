@@ -7,7 +7,7 @@ import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.task.Pacer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,9 +79,10 @@ public final class VectorLoader implements AutoCloseable {
         building.close();
         saving.close();
         // On a new thread, because a build and a load may still occupy the others.
-        CompletableFuture.runAsync(vectors::saveGraphs, task -> runner.start("vectors", task))
-                .orTimeout(FINAL_SAVE_MILLIS, TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> {
+        CompletableFuture<Void> saved =
+                CompletableFuture.runAsync(vectors::saveGraphs, task -> runner.start("vectors", task));
+        runner.schedule(() -> saved.completeExceptionally(new TimeoutException()), FINAL_SAVE_MILLIS);
+        saved.exceptionally(failure -> {
                     LOG.warn("cannot save all HNSW indexes; the next start rebuilds the missing ones", failure);
                     return null;
                 })

@@ -1,9 +1,9 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
-import java.util.concurrent.ThreadLocalRandom;
+import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /** The retries of one activity: when the next attempt is due, and what the status shows meanwhile. Thread-safe. */
 final class Backoff {
@@ -13,30 +13,30 @@ final class Backoff {
     /** A transient failure is reported only if it lasts this long. */
     private static final long REPORT_AFTER_MILLIS = 2_000;
 
-    private final LongSupplier monotonicMillis;
+    private final Scheduler scheduler;
     private final Consumer<RuntimeException> log;
     private int failures;
     private long failingSinceMillis;
     private long dueMillis;
     private Problem problem;
 
-    Backoff(LongSupplier monotonicMillis, Consumer<RuntimeException> log) {
-        this.monotonicMillis = monotonicMillis;
+    Backoff(Scheduler scheduler, Consumer<RuntimeException> log) {
+        this.scheduler = scheduler;
         this.log = log;
     }
 
     /** Returns the pause after a number of earlier failures. It has jitter, so that retries spread out. */
-    static long pauseMillis(int failures) {
+    static long pauseMillis(int failures, RandomGenerator random) {
         long most = Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(failures, 10));
-        return ThreadLocalRandom.current().nextLong(most / 2, most + 1);
+        return random.nextLong(most / 2, most + 1);
     }
 
     synchronized void failed(RuntimeException failure) {
-        long now = monotonicMillis.getAsLong();
+        long now = scheduler.nowMillis();
         if (failures == 0) {
             failingSinceMillis = now;
         }
-        dueMillis = now + pauseMillis(failures++);
+        dueMillis = now + pauseMillis(failures++, scheduler.machine().random());
         if (!Problems.isTransient(failure) || now - failingSinceMillis >= REPORT_AFTER_MILLIS) {
             problem = Problems.of(failure);
             log.accept(failure);
@@ -50,7 +50,7 @@ final class Backoff {
 
     /** Returns the time until the next attempt is due; 0 if it is. */
     synchronized long waitMillis() {
-        return failures == 0 ? 0 : Math.max(0, dueMillis - monotonicMillis.getAsLong());
+        return failures == 0 ? 0 : Math.max(0, dueMillis - scheduler.nowMillis());
     }
 
     /** Returns the problem to report, or null. */

@@ -59,10 +59,10 @@ final class MigrationAttempt implements AutoCloseable {
         transfer = transfer(context, session, source);
         feed = new SourceFeed(context, source, transfer, recorder);
         sweeps = new TableSweeps(context, transfer, recorder, log);
-        following = new Backoff(runner::nowMillis, log);
-        stepping = new Backoff(runner::nowMillis, log);
-        measuring = new Backoff(runner::nowMillis, log);
-        saving = new Backoff(runner::nowMillis, log);
+        following = new Backoff(runner, log);
+        stepping = new Backoff(runner, log);
+        measuring = new Backoff(runner, log);
+        saving = new Backoff(runner, log);
         backlogDueMillis = runner.nowMillis();
     }
 

@@ -5,12 +5,10 @@ import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.migration.source.ExportFiles;
 import dev.tepui.storage.background.migration.source.SourceSettings;
 import dev.tepui.storage.background.migration.source.SourceTable;
-import dev.tepui.storage.background.migration.source.sdk.SdkSourceTable;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.runner.LoadWindow;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress;
@@ -26,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,11 +40,12 @@ public final class MigrationWork implements AutoCloseable {
     /**
      * The dependencies outside the pool.
      *
+     * @param sources opens a source table
      * @param objectStores has the buckets of exports
      * @param model the API model, for parsing exports
      */
     public record Parts(
-            ExternalCredentials credentials,
+            Function<SourceSettings, SourceTable> sources,
             ObjectStores objectStores,
             Supplier<ApiModel> model,
             AllowedSources allowed) {}
@@ -75,7 +75,7 @@ public final class MigrationWork implements AutoCloseable {
                 pool.tables(),
                 runner,
                 clock,
-                source -> SdkSourceTable.open(settings(source, parts.allowed()), parts.credentials(), clock),
+                source -> parts.sources().apply(settings(source, parts.allowed())),
                 export -> ExportFiles.open(parts.objectStores(), parts.model(), export.bucket(), export.manifestKey()),
                 new PagePermits(Runtime.getRuntime().maxMemory()),
                 new LoadWindow());
@@ -172,7 +172,10 @@ public final class MigrationWork implements AutoCloseable {
     private void closeReverseClients(Set<MigrationSpec.Source> kept) {
         for (MigrationSpec.Source source : List.copyOf(reverseClients.keySet())) {
             if (!kept.contains(source)) {
-                Thread.startVirtualThread(reverseClients.remove(source)::close);
+                context.runner()
+                        .machine()
+                        .newWaitingThread("migration-close", reverseClients.remove(source)::close)
+                        .start();
             }
         }
     }

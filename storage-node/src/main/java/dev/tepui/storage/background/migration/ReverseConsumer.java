@@ -104,7 +104,8 @@ final class ReverseConsumer implements ChangeConsumer {
 
     @Override
     public CompletionStage<Position> deliver(ChangeBatch batch) {
-        return CompletableFuture.supplyAsync(() -> write(batch), Thread::startVirtualThread);
+        return CompletableFuture.supplyAsync(
+                () -> write(batch), task -> parts.runner().startWaiting("migration-reverse", task));
     }
 
     private Position write(ChangeBatch batch) {
@@ -122,7 +123,10 @@ final class ReverseConsumer implements ChangeConsumer {
             }
             return batch.upTo();
         } catch (SourceException | MigrationException failure) {
-            long pause = requests.hasTimedOut ? LATE_REQUEST_WAIT_MILLIS : Backoff.pauseMillis(batch.failures());
+            long pause = requests.hasTimedOut
+                    ? LATE_REQUEST_WAIT_MILLIS
+                    : Backoff.pauseMillis(
+                            batch.failures(), parts.runner().machine().random());
             throw new NotDeliveredException(
                     failure.getMessage(),
                     new NotDeliveredException.Again(pause, RETRY_CHANGES_MAX, batch.failures() + 1));

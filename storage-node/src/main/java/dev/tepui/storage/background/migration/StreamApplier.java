@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Applies the source's stream to the target, and issues the sequences that order all writes of a runner.
@@ -25,6 +28,8 @@ final class StreamApplier {
     private final ItemKeys keys;
     private final AtomicLong sequence = new AtomicLong();
     private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+    private final Lock lock = new ReentrantLock();
+    private final Condition advanced = lock.newCondition();
     private long appliedMillis;
 
     /** Finds out which of some items the stream leaves unchanged. */
@@ -89,14 +94,24 @@ final class StreamApplier {
     }
 
     /** Waits until the changes before a time have been applied. On a busy shard, this relies on the source's clock. */
-    synchronized void awaitApplied(long epochMillis) throws InterruptedException {
-        while (appliedMillis < epochMillis) {
-            wait();
+    void awaitApplied(long epochMillis) throws InterruptedException {
+        lock.lock();
+        try {
+            while (appliedMillis < epochMillis) {
+                advanced.await();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
-    private synchronized void advance(long millis) {
-        appliedMillis = Math.max(appliedMillis, millis);
-        notifyAll();
+    private void advance(long millis) {
+        lock.lock();
+        try {
+            appliedMillis = Math.max(appliedMillis, millis);
+            advanced.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -50,7 +50,7 @@ final class Workers implements AutoCloseable {
 
     /** Repeats an attempt with backoff until it succeeds. */
     <T> T retry(Attempt<T> attempt) throws InterruptedException {
-        Backoff backoff = new Backoff(runner::nowMillis, log);
+        Backoff backoff = new Backoff(runner, log);
         try {
             while (!closed) {
                 try {

@@ -199,7 +199,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
 
         @Override
         public long nowMillis() {
-            return parts.poolMillis().get().orElseGet(System::currentTimeMillis);
+            return parts.poolMillis().get().orElseGet(parts.runner().machine()::epochMillis);
         }
 
         private void pause(long millis) {

@@ -209,7 +209,7 @@ final class RegionConsumer implements ChangeConsumer {
     /** Returns the position up to which all changes have arrived. */
     private Position reached(ChangeBatch batch, SendResult arrived) {
         Position reached = null;
-        long now = System.currentTimeMillis();
+        long now = parts.poolMillis().get().orElse(0);
         for (Change change : batch.changes()) {
             if (change.concernsOtherRegions()) {
                 if (!arrived.places().contains(place(change))) {

@@ -12,7 +12,6 @@ import dev.tepui.storage.pool.region.RegionHost;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -75,7 +74,7 @@ public final class RegionWork {
                 epochMillis,
                 new AntiEntropyResponder(pool.groups(), pool.tables()::current, executor),
                 new FinalReplicationStep(
-                        pool.groups(), region -> outside.link().contact(region).reachable(), epochMillis)));
+                        pool.groups(), region -> outside.link().contact(region).reachable(), epochMillis, runner)));
         comparisons = new AntiEntropyScheduler(new AntiEntropyScheduler.Parts(
                 pool.groups(),
                 pool.tables(),
@@ -94,7 +93,12 @@ public final class RegionWork {
                 runner,
                 outside.awayMillis()));
         sending = new RegionConsumers(new RegionConsumers.Parts(
-                pool.groups(), outside.link(), pool.clock()::millis, executor, new Random(), outside.observer()));
+                pool.groups(),
+                outside.link(),
+                pool.clock()::millis,
+                executor,
+                runner.machine().random(),
+                outside.observer()));
         arriving = new InboundItemRouter(new InboundItemRouter.Parts(
                 pool.groups(), pool.tables()::current, pool.clock()::millis, outside.observer()));
     }

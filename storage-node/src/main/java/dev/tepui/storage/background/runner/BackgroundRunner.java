@@ -2,19 +2,19 @@ package dev.tepui.storage.background.runner;
 
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.TaskMonitor;
-import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,16 +24,17 @@ import org.slf4j.LoggerFactory;
  */
 public final class BackgroundRunner implements Scheduler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundRunner.class);
-    private static final Duration STOP_WITHIN = Duration.ofSeconds(2);
-    private static final int IDLE_THREAD_SECONDS = 5;
+    private static final long STOP_WITHIN_MILLIS = 2_000;
     private static final int QUEUED_TASKS_MAX = 100_000;
 
     private final Scheduler scheduler;
     private final BackgroundBudget budget;
-    private final Set<Thread> tasks = ConcurrentHashMap.newKeySet();
+
+    /** The long tasks in the order of their start, each with a future that completes at its end. */
+    private final Map<Thread, CompletableFuture<Void>> tasks = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /** Weak, because the lanes of deleted sinks are never closed. A lane's threads keep it reachable. */
-    private final Set<ThreadPoolExecutor> lanes = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Set<ExecutorService> lanes = Collections.newSetFromMap(new WeakHashMap<>());
 
     public BackgroundRunner(Scheduler scheduler, BackgroundBudget budget) {
         this.scheduler = scheduler;
@@ -52,23 +53,23 @@ public final class BackgroundRunner implements Scheduler, AutoCloseable {
 
     /** Starts a long task that computes, on its own thread. Interrupt the thread to stop it. */
     public Thread start(String name, Runnable task) {
-        return start(Thread.ofPlatform().daemon().name(name), task);
+        return start(body -> machine().newThread(name, body), task);
     }
 
     /** Like {@link #start}, for a task that mostly waits for the network. An interrupt also ends such a wait. */
     public Thread startWaiting(String name, Runnable task) {
-        return start(Thread.ofVirtual().name(name), task);
+        return start(body -> machine().newWaitingThread(name, body), task);
     }
 
-    private Thread start(Thread.Builder builder, Runnable task) {
-        Thread thread = builder.unstarted(() -> {
+    private Thread start(ThreadFactory threads, Runnable task) {
+        Thread thread = threads.newThread(() -> {
             try {
                 task.run();
             } finally {
-                tasks.remove(Thread.currentThread());
+                tasks.remove(Thread.currentThread()).complete(null);
             }
         });
-        tasks.add(thread);
+        tasks.put(thread, new CompletableFuture<>());
         thread.start();
         return thread;
     }
@@ -78,30 +79,29 @@ public final class BackgroundRunner implements Scheduler, AutoCloseable {
      * and exit when they are idle. It drops tasks during shutdown.
      */
     public Executor lane(String name, int threads) {
-        ThreadPoolExecutor lane = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_THREAD_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(QUEUED_TASKS_MAX),
-                Thread.ofPlatform().daemon().name(name + "-", 0).factory(),
-                (task, full) -> {
-                    if (!full.isShutdown()) {
-                        throw new RejectedExecutionException("too many background tasks are queued: " + name);
-                    }
-                });
-        lane.allowCoreThreadTimeOut(true);
+        ExecutorService lane = machine().newPool(name, threads, QUEUED_TASKS_MAX);
         synchronized (lanes) {
             lanes.add(lane);
         }
-        return lane;
+        return task -> {
+            try {
+                lane.execute(task);
+            } catch (RejectedExecutionException rejected) {
+                if (!lane.isShutdown()) {
+                    throw new RejectedExecutionException("too many background tasks are queued: " + name, rejected);
+                }
+            }
+        };
     }
 
     /** Blocks a task for a time on this clock. A shutdown interrupts it. */
     public void pause(long millis) throws InterruptedException {
-        CountDownLatch elapsed = new CountDownLatch(1);
-        scheduler.schedule(elapsed::countDown, millis);
-        elapsed.await();
+        Stages.await(after(millis));
+    }
+
+    @Override
+    public Machine machine() {
+        return scheduler.machine();
     }
 
     @Override
@@ -133,17 +133,23 @@ public final class BackgroundRunner implements Scheduler, AutoCloseable {
     @Override
     public void close() {
         synchronized (lanes) {
-            lanes.forEach(ThreadPoolExecutor::shutdownNow);
+            lanes.forEach(ExecutorService::shutdownNow);
         }
-        List<Thread> running = List.copyOf(tasks);
-        running.forEach(Thread::interrupt);
-        long deadline = System.nanoTime() + STOP_WITHIN.toNanos();
+        Map<Thread, CompletableFuture<Void>> running;
+        synchronized (tasks) {
+            running = new LinkedHashMap<>(tasks);
+        }
+        running.keySet().forEach(Thread::interrupt);
         try {
-            for (Thread thread : running) {
-                if (!thread.join(Duration.ofNanos(deadline - System.nanoTime()))) {
+            machine()
+                    .await(
+                            CompletableFuture.allOf(running.values().toArray(CompletableFuture[]::new)),
+                            STOP_WITHIN_MILLIS);
+            running.forEach((thread, end) -> {
+                if (!end.isDone()) {
                     LOG.info("a background task has not stopped yet task={}", thread.getName());
                 }
-            }
+            });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,5 +1,9 @@
 package dev.tepui.storage.background.runner;
 
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
 /**
  * Limits the bytes that a bulk load has in flight, so that the load yields to replication. Heartbeats and client writes
  * share connections and threads with the load's log entries. If those entries queue for longer than the election
@@ -19,28 +23,40 @@ public final class LoadWindow {
     /** The loader reads the next batch while the previous one is replicated. */
     private static final int BATCHES_PER_WINDOW = 2;
 
-    private int windowBytes = MIN_BYTES;
+    private final Lock lock = new ReentrantLock();
+    private final Condition released = lock.newCondition();
+    private volatile int windowBytes = MIN_BYTES;
     private int inFlightBytes;
 
     /** The size from which a batch should be sent. */
-    public synchronized int batchBytes() {
+    public int batchBytes() {
         return windowBytes / BATCHES_PER_WINDOW;
     }
 
     /** Waits until the window has room. A batch may exceed the room, since one item can be larger than the window. */
-    public synchronized void acquire(int bytes) throws InterruptedException {
-        while (inFlightBytes >= windowBytes) {
-            wait();
+    public void acquire(int bytes) throws InterruptedException {
+        lock.lock();
+        try {
+            while (inFlightBytes >= windowBytes) {
+                released.await();
+            }
+            inFlightBytes += bytes;
+        } finally {
+            lock.unlock();
         }
-        inFlightBytes += bytes;
     }
 
     /** Ends a batch that took {@code latencyMillis}, including its retries. */
-    public synchronized void release(int bytes, long latencyMillis) {
-        inFlightBytes -= bytes;
-        int change = Math.min(bytes, windowBytes) / 2;
-        windowBytes = Math.clamp(
-                windowBytes + (latencyMillis <= TARGET_LATENCY_MILLIS ? change : -change), MIN_BYTES, MAX_BYTES);
-        notifyAll();
+    public void release(int bytes, long latencyMillis) {
+        lock.lock();
+        try {
+            inFlightBytes -= bytes;
+            int change = Math.min(bytes, windowBytes) / 2;
+            windowBytes = Math.clamp(
+                    windowBytes + (latencyMillis <= TARGET_LATENCY_MILLIS ? change : -change), MIN_BYTES, MAX_BYTES);
+            released.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -3,7 +3,7 @@ package dev.tepui.storage.node.admin;
 import dev.tepui.storage.model.command.Reply;
 
 /** An HTTP response of the admin port. */
-record AdminResponse(int status, String contentType, byte[] body) {
+public record AdminResponse(int status, String contentType, byte[] body) {
     static AdminResponse json(int status, byte[] body) {
         return new AdminResponse(status, "application/json", body);
     }

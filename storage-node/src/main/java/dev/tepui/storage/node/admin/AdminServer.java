@@ -4,9 +4,8 @@ import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.task.Stages;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -29,6 +28,10 @@ import org.slf4j.LoggerFactory;
  * <p>It listens before this node belongs to a pool. Handlers run on an event loop and must not block.
  */
 public final class AdminServer {
+    /** A CreateTable request with 50 long tags has 20 KB. */
+    static final int BODY_MAX_BYTES = 256 * 1024;
+
+    private static final long BODY_WITHIN_SECONDS = 10;
     private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
 
     private static final int IDLE_SECONDS = 60;
@@ -99,14 +102,10 @@ public final class AdminServer {
 
     private void handle(HttpServerRequest request) {
         request.exceptionHandler(broken -> LOG.debug("an admin connection failed reason={}", FailureText.of(broken)));
-        CompletionStage<AdminResponse> response;
-        try {
-            response = dispatch(request);
-        } catch (RuntimeException failure) {
-            response = CompletableFuture.completedFuture(failed(request.path(), failure));
-        }
-        response.whenComplete(
-                (value, failure) -> send(request, failure == null ? value : failed(request.path(), failure)));
+        CompletableFuture.completedFuture(request)
+                .thenCompose(this::dispatch)
+                .exceptionally(failure -> AdminRoutes.failed(request.path(), failure))
+                .thenAccept(response -> send(request, response));
     }
 
     private static void send(HttpServerRequest request, AdminResponse response) {
@@ -133,14 +132,9 @@ public final class AdminServer {
                 return done(denial.get());
             }
         }
-        AdminRoutes.Match route = routes.find(request.method().name(), path).orElse(null);
-        if (route == null) {
-            return done(AdminResponse.error(404, "NotFound", "no such path"));
-        }
-        if (route.needsPool() && guard.poolId().get().isEmpty()) {
-            return done(notFormed());
-        }
-        return route.handler().handle(new AdminRequest(request, route.matcher()));
+        return routes.respond(
+                new AdminCall(request.method().name(), path, request.headers(), request::getParam, () -> body(request)),
+                guard.poolId().get().isPresent());
     }
 
     private Optional<AdminResponse> denial(HttpServerRequest request) {
@@ -163,23 +157,20 @@ public final class AdminServer {
         return members != null && Boolean.TRUE.equals(members.plain());
     }
 
-    /**
-     * A node outside a pool cannot know which tables exist, so it must report neither "no tables" nor "no such table".
-     */
-    private static AdminResponse notFormed() {
-        return AdminResponse.error(503, "Unavailable", "this member has not bootstrapped or joined a pool yet");
-    }
-
-    private static AdminResponse failed(String path, Throwable failure) {
-        Throwable cause = Stages.unwrap(failure);
-        if (cause instanceof IllegalArgumentException wrong) {
-            return AdminResponse.error(400, "Validation", wrong.getMessage());
-        }
-        if (cause instanceof Groups.UnavailableException || cause instanceof Groups.OutcomeUnknownException) {
-            return AdminResponse.error(503, "Unavailable", cause.getMessage());
-        }
-        LOG.error("admin request failed path={}", path, cause);
-        return AdminResponse.error(500, "InternalError", "an internal error occurred; see the member's log");
+    private static CompletionStage<Buffer> body(HttpServerRequest request) {
+        Promise<Buffer> promise = Promise.promise();
+        Buffer body = Buffer.buffer();
+        request.handler(part -> {
+            if (body.length() + part.length() > BODY_MAX_BYTES) {
+                request.pause();
+                promise.tryFail(new IllegalArgumentException("the request body exceeds " + BODY_MAX_BYTES + " bytes"));
+            } else {
+                body.appendBuffer(part);
+            }
+        });
+        request.endHandler(end -> promise.tryComplete(body));
+        request.exceptionHandler(promise::tryFail);
+        return promise.future().timeout(BODY_WITHIN_SECONDS, TimeUnit.SECONDS).toCompletionStage();
     }
 
     private static CompletionStage<AdminResponse> done(AdminResponse response) {

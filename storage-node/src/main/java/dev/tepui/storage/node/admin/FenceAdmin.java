@@ -13,13 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 /**
  * Handles the fencing routes of the admin API. Fences prevent delayed calls from and to the operator from taking
  * effect.
  */
-public record FenceAdmin(Tables tables, FencingTokens tokens) {
+public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator random) {
     private static final String TOKEN_HEADER = "Tepui-Fencing-Token";
 
     /** Adds its routes. */
@@ -89,6 +89,6 @@ public record FenceAdmin(Tables tables, FencingTokens tokens) {
         }
         Fence fence = Fence.of(subject, Long.parseLong(token));
         UUID change = UUID.nameUUIDFromBytes(fence.text().getBytes(StandardCharsets.UTF_8));
-        return new Attempt(change, ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), fence);
+        return new Attempt(change, random.nextInt(Integer.MAX_VALUE), fence);
     }
 }

@@ -4,24 +4,25 @@ import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
  * Serves the kubelet's probes and the Prometheus metrics, which need no token.
  *
+ * @param scrapes collects the metrics, which may block
  * @param readiness whether the node is ready in every respect
  * @param service whether the Service should send clients to this node
  * @param failures the failures that only a restart can fix; empty if there are none
  */
 public record ProbeAdmin(
-        Vertx vertx,
+        Executor scrapes,
         Supplier<Readiness> readiness,
         ServiceReadiness service,
         Supplier<List<String>> failures,
@@ -34,7 +35,7 @@ public record ProbeAdmin(
                 request -> probe("ready", service.of(readiness.get()).reasons()));
         routes.addNodeRoute("GET /metrics", request -> {
             service.recordRequest(0);
-            return vertx.executeBlocking(this::scrape, false).toCompletionStage();
+            return CompletableFuture.supplyAsync(this::scrape, scrapes);
         });
     }
 

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.model.table.VectorIndex;
+import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.placement.Groups;
@@ -53,7 +54,8 @@ public final class TableStates {
             Supplier<OptionalLong> poolMillis,
             Supplier<Catalogue> catalogue,
             Supplier<String> obstacle,
-            BooleanSupplier isVectorMemoryLow) {}
+            BooleanSupplier isVectorMemoryLow,
+            Timing timer) {}
 
     private final Parts parts;
     private final Groups groups;
@@ -151,7 +153,7 @@ public final class TableStates {
     CompletionStage<String> obstacleToDeletion(Table table) {
         // While the time is unknown, every write that waits counts.
         LongSupplier now = () -> parts.poolMillis().get().orElse(Long.MAX_VALUE - 1);
-        return new FinalReplicationStep(groups, region -> true, now, LAST_CHANGES_MILLIS)
+        return new FinalReplicationStep(groups, region -> true, now, parts.timer(), LAST_CHANGES_MILLIS)
                 .laggingRegion(table)
                 .thenApply(region -> region == null
                         ? null

@@ -32,6 +32,7 @@ final class StandaloneExtension implements NodeExtension {
     private final SimulatedKeys keys;
     private final CompletionStage<List<DeclaredTable>> declared;
     private volatile Host host;
+    private volatile Api.Servers servers;
     private volatile TableSettler settler;
 
     /** Used only on the blocking thread. */
@@ -48,9 +49,17 @@ final class StandaloneExtension implements NodeExtension {
     public void attach(Host node) {
         host = node;
         settler = new TableSettler(node);
-        node.servers()
-                .api()
+    }
+
+    @Override
+    public void attach(Api.Servers ofNode) {
+        servers = ofNode;
+        servers.api()
                 .addRoute(ResetRoute.PATH, new ResetRoute(() -> CompletableFuture.runAsync(this::reset, blocking)));
+    }
+
+    Api.Servers servers() {
+        return servers;
     }
 
     Host host() {

@@ -94,7 +94,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Clients may resolve {@code localhost} to either loopback address. Machines without IPv6 have only one. */
     private CompletionStage<Void> listenOnIpv6() {
-        return extension.host().servers().api().listenAlsoOn("::1").handle((port, failure) -> {
+        return extension.servers().api().listenAlsoOn("::1").handle((port, failure) -> {
             if (failure != null) {
                 LOG.info("not listening on ::1 reason={}", FailureText.of(failure));
             }
@@ -104,12 +104,12 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** The port of the DynamoDB API, once started. */
     public int port() {
-        return extension.host().servers().api().port();
+        return extension.servers().api().port();
     }
 
     /** The DAX port, once started; empty if DAX is disabled. */
     public OptionalInt daxPort() {
-        DaxServer dax = extension.host().servers().accelerator();
+        DaxServer dax = extension.servers().accelerator();
         return dax == null ? OptionalInt.empty() : OptionalInt.of(dax.port());
     }
 

@@ -124,19 +124,13 @@ public final class BackgroundBudget {
     }
 
     private CompletableFuture<Void> after(long millis) {
-        if (millis == 0) {
-            return CompletableFuture.completedFuture(null);
-        }
-        CompletableFuture<Void> elapsed = new CompletableFuture<>();
-        timing.schedule(() -> elapsed.complete(null), millis);
-        return elapsed;
+        return millis == 0 ? CompletableFuture.completedFuture(null) : timing.after(millis);
     }
 
     private void block(long millis) {
         if (millis > 0) {
             try {
-                // The timer drops its tasks during a shutdown, which waits for a snapshot's export.
-                Stages.await(after(millis).completeOnTimeout(null, 2 * millis, TimeUnit.MILLISECONDS));
+                Stages.await(timing.after(millis));
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }

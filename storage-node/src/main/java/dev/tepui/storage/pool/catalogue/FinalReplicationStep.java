@@ -2,11 +2,11 @@ package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
+import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -19,13 +19,13 @@ import java.util.function.Predicate;
  * @param timeoutMillis the maximum time to wait for the regions
  */
 public record FinalReplicationStep(
-        Groups groups, Predicate<String> isReachable, LongSupplier epochMillis, long timeoutMillis) {
+        Groups groups, Predicate<String> isReachable, LongSupplier epochMillis, Timing timer, long timeoutMillis) {
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final long PAUSE_MILLIS = 200;
 
     /** Uses a timeout that clients tolerate. */
-    public FinalReplicationStep(Groups groups, Predicate<String> isReachable, LongSupplier epochMillis) {
-        this(groups, isReachable, epochMillis, TIMEOUT_MILLIS);
+    public FinalReplicationStep(Groups groups, Predicate<String> isReachable, LongSupplier epochMillis, Timing timer) {
+        this(groups, isReachable, epochMillis, timer, TIMEOUT_MILLIS);
     }
 
     /**
@@ -57,8 +57,7 @@ public record FinalReplicationStep(
         }
         return missing.thenCompose(region -> region == null || leftMillis <= 0 || !isReachable.test(region)
                 ? CompletableFuture.completedFuture(region)
-                : CompletableFuture.runAsync(
-                                () -> {}, CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS))
+                : timer.after(PAUSE_MILLIS)
                         .thenCompose(later -> laggingRegion(table, replicas, beforeMillis, leftMillis - PAUSE_MILLIS)));
     }
 }

@@ -11,9 +11,4 @@ import java.util.function.LongSupplier;
  * @param load the share of the time since the last call in which the CPUs were busy: those of the container if it has a
  *     limit, and otherwise those of the machine. Negative if that is unknown. It may read files.
  */
-public record CpuUsage(DoubleSupplier limit, LongSupplier usedNanos, DoubleSupplier load) {
-    /** Returns the current limit, rounded up to whole CPUs. */
-    public int count() {
-        return (int) Math.ceil(limit.getAsDouble());
-    }
-}
+public record CpuUsage(DoubleSupplier limit, LongSupplier usedNanos, DoubleSupplier load) {}

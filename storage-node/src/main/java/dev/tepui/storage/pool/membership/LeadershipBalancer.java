@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,7 +106,7 @@ public final class LeadershipBalancer {
         }
         LOG.info("draining the member leaderships={}", moves.size());
         return CompletableFuture.allOf(moves.toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
+                .acceptEither(parts.scheduler().after(timeoutMillis), ended -> {});
     }
 
     private void round() {

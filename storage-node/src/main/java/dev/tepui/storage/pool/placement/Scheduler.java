@@ -1,10 +1,14 @@
 package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.pool.admission.Timing;
+import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.TaskMonitor;
 
-/** The clock and timer of a node's periodic tasks. */
+/** The clock, the timer and the machine of a node's tasks. */
 public interface Scheduler extends Timing {
+    /** Returns the machine on which the tasks run. */
+    Machine machine();
+
     /** Schedules the next run of the named periodic task. A scheduler may begin that run early. */
     default void scheduleRun(String task, Runnable run, long delayMillis) {
         schedule(run, delayMillis);

@@ -6,11 +6,11 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.catalogue.Tables;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /** Creates, changes and deletes tables directly in the pool's catalogue, for a pool without an operator. */
 public final class CatalogueProvisioning implements Provisioning {
@@ -18,14 +18,16 @@ public final class CatalogueProvisioning implements Provisioning {
 
     private final Tables tables;
     private final TableHoldGate gate;
+    private final Timing timer;
 
     /** Provisions in {@code tables}, and holds no table back. */
-    public CatalogueProvisioning(Tables tables) {
-        this(tables, TableHoldGate.OPEN);
+    public CatalogueProvisioning(Tables tables, Timing timer) {
+        this(tables, TableHoldGate.OPEN, timer);
     }
 
     /** Provisions in {@code tables} what the gate admits. */
-    public CatalogueProvisioning(Tables tables, TableHoldGate gate) {
+    public CatalogueProvisioning(Tables tables, TableHoldGate gate, Timing timer) {
+        this.timer = timer;
         this.tables = tables;
         this.gate = gate;
     }
@@ -68,8 +70,8 @@ public final class CatalogueProvisioning implements Provisioning {
                 // The change has been made, so a lagging catalogue must not fail the request.
                 tables.latest()
                         .handle((catalogue, ignored) -> table)
-                        .toCompletableFuture()
-                        .completeOnTimeout(table, VISIBILITY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+                        .applyToEither(
+                                timer.after(VISIBILITY_TIMEOUT_MILLIS).thenApply(late -> table), visible -> visible);
             case Reply.Rejected rejected ->
                 CompletableFuture.failedFuture(new RejectedException(rejected.kind(), rejected.message()));
             default ->

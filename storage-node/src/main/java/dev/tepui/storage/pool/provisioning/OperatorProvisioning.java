@@ -98,7 +98,7 @@ public final class OperatorProvisioning implements Provisioning {
     @Override
     public CompletionStage<Table> update(Table table, TableChange change, Attempt attemptOrNull) {
         if (changesScaledUnitsAlone(table, change)) {
-            return new CatalogueProvisioning(tables).update(table, change, attemptOrNull);
+            return new CatalogueProvisioning(tables, scheduler).update(table, change, attemptOrNull);
         }
         // Otherwise the resource would permanently specify a change that the pool rejects.
         return tables.lackOfRoom(table, change).thenCompose(rejection -> {
@@ -150,8 +150,8 @@ public final class OperatorProvisioning implements Provisioning {
                         .handle((changed, rejection) -> null);
     }
 
-    private static long now() {
-        return System.currentTimeMillis();
+    private long now() {
+        return scheduler.machine().epochMillis();
     }
 
     private static boolean isAppliedTo(TableDefinition definition, TableChange change) {

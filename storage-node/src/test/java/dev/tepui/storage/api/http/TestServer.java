@@ -39,8 +39,8 @@ import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.insights.HotKeyCollector;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.ManualTime;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.Vertx;
@@ -105,7 +105,7 @@ public final class TestServer implements AutoCloseable {
     private volatile int version = PoolVersion.NEWEST;
 
     /** Behaves like the scheduler of a stopping process: it never runs a task. */
-    private static final class ClosedScheduler implements Scheduler {
+    private static final class ClosedScheduler implements LocalScheduler {
         @Override
         public long nowMillis() {
             return 0;

@@ -1,10 +1,10 @@
 package dev.tepui.storage.api.operation;
 
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A simulated clock that advances only when a caller waits, and then instantly. */
-final class AutoAdvancingTime implements Scheduler {
+final class AutoAdvancingTime implements LocalScheduler {
     private final AtomicLong now = new AtomicLong();
 
     @Override

@@ -107,7 +107,7 @@ class BatchOperationsTest {
                 () -> PoolVersion.SPLITS - 1,
                 newest.capacities(),
                 newest.keyCounters(),
-                newest.link());
+                newest.regions());
 
         call(new Operations(MODEL, older, Map.of()), "BatchWriteItem", "{'RequestItems':{'items':[" + puts(25) + "]}}");
 

@@ -78,7 +78,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
     private Runnable reported = () -> {};
     private final Store store = new MemoryStore();
     private final Map<Integer, GroupStateMachine> machines = new HashMap<>();
-    private final Provisioning provisioning = new CatalogueProvisioning(this);
+    private final Provisioning provisioning = new CatalogueProvisioning(this, new VirtualTime());
     private final Map<String, Table.Status> statuses = new HashMap<>();
     private final List<Boolean> consistencyOfReads = new ArrayList<>();
     private final VirtualTime time = new VirtualTime();
@@ -125,7 +125,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
                 () -> PoolVersion.NEWEST,
                 table -> capacities.of(table),
                 keyCounters,
-                link);
+                new Operations.Regions(link, new VirtualTime()));
     }
 
     /** The link to other regions. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class ArchiveReaderTest {
 
     @BeforeEach
     void copy() {
-        FullCopy copy = writer.copy(ArchivedGroup.KEYS, Position.endOf(10));
+        FullCopy copy = writer.copy(ArchivedGroup.KEYS, Position.endOf(10), UUID.randomUUID());
         copy.add(ITEM);
         copy.finish(COPIED);
     }
@@ -76,8 +77,8 @@ class ArchiveReaderTest {
     void shouldRejectAnObjectOfAnotherGroup() throws IOException {
         String items = name("/items/");
         MemoryObjectStore others = new MemoryObjectStore();
-        FullCopy copy =
-                new ArchiveWriter(others, ArchivedGroup.ARCHIVE, 1).copy(ArchivedGroup.KEYS, Position.endOf(10));
+        FullCopy copy = new ArchiveWriter(others, ArchivedGroup.ARCHIVE, 1)
+                .copy(ArchivedGroup.KEYS, Position.endOf(10), UUID.randomUUID());
         copy.add(ITEM);
         copy.finish(COPIED);
         String foreign = others.names().getLast();
@@ -95,7 +96,7 @@ class ArchiveReaderTest {
                         "id", new AttributeValue.N(BigDecimal.valueOf(id)), "text", new AttributeValue.S(text))))))
                 .sorted(Comparator.comparing(ArchivedGroup.KEYS::positionOf))
                 .toList();
-        FullCopy copy = writer.copy(ArchivedGroup.KEYS, Position.endOf(12));
+        FullCopy copy = writer.copy(ArchivedGroup.KEYS, Position.endOf(12), UUID.randomUUID());
         all.forEach(copy::add);
         copy.finish(COPIED + 1_000);
         Archive archive = new Archive(

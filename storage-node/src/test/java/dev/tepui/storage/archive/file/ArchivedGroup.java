@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
@@ -213,7 +214,7 @@ final class ArchivedGroup {
             if (random.nextInt(3) == 0) {
                 copyChanges();
             } else if (copy == null) {
-                copy = writer.copy(KEYS, Position.endOf(index));
+                copy = writer.copy(KEYS, Position.endOf(index), UUID.randomUUID());
                 read = new Bytes(new byte[0]);
             } else if (read == null) {
                 copy.finish(millis + SECOND);

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +61,7 @@ class StoredArchiveTest {
         }
         MemoryObjectStore store = new MemoryObjectStore();
         ArchiveWriter writer = new ArchiveWriter(store, ARCHIVE, GROUP);
-        FullCopy copy = writer.copy(ArchivedGroup.KEYS, Position.endOf(7));
+        FullCopy copy = writer.copy(ArchivedGroup.KEYS, Position.endOf(7), UUID.randomUUID());
         Stream.of(FIRST, REMOVED)
                 .sorted(Comparator.comparing(ArchivedGroup.KEYS::positionOf))
                 .forEach(copy::add);

@@ -18,24 +18,21 @@ class ObjectStoreProbeTest {
     void shouldReportTheFailureUntilTheStoreIsReachable() throws IOException {
         Path volume = directory.resolve("volume");
         ObjectStore store = new DirectoryStores(volume, "backups").ofPool();
-        try (ObjectStoreProbe check = new ObjectStoreProbe(store, "default-a-0", () -> null)) {
-            check.poll();
-            assertThat(check.state()).isEqualTo(new State(true, "object store: there is no directory " + volume));
+        ObjectStoreProbe check = new ObjectStoreProbe(store, "default-a-0", () -> null);
+        check.poll();
+        assertThat(check.state()).isEqualTo(new State(true, "object store: there is no directory " + volume));
 
-            Files.createDirectory(volume);
-            check.poll();
-            assertThat(check.state()).isEqualTo(new State(true, null));
-            store.list("", left -> {
-                throw new AssertionError(left.name() + " is left behind");
-            });
-        }
+        Files.createDirectory(volume);
+        check.poll();
+        assertThat(check.state()).isEqualTo(new State(true, null));
+        store.list("", left -> {
+            throw new AssertionError(left.name() + " is left behind");
+        });
     }
 
     @Test
     void shouldReportThatNoStoreIsConfigured() {
-        try (ObjectStoreProbe check = new ObjectStoreProbe(ObjectStores.none().ofPool(), "default-a-0", () -> null)) {
-            check.start(monitor -> {});
-            assertThat(check.state()).isEqualTo(new State(false, null));
-        }
+        ObjectStoreProbe check = new ObjectStoreProbe(ObjectStores.none().ofPool(), "default-a-0", () -> null);
+        assertThat(check.state()).isEqualTo(new State(false, null));
     }
 }

@@ -16,6 +16,7 @@ import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,8 @@ class ArchiveRetentionTest {
         writer = new ArchiveWriter(
                 world.store, world.archive(table, table.continuousBackups().archive()), 0);
         for (int day = 0; day < DAYS; day++) {
-            writer.copy(KeyCodec.of(table), Position.endOf(10 * day)).finish(day * DAY_MILLIS + 2_000);
+            writer.copy(KeyCodec.of(table), Position.endOf(10 * day), UUID.randomUUID())
+                    .finish(day * DAY_MILLIS + 2_000);
             writer.changes(Position.endOf(10 * day), Position.endOf(10 * (day + 1)), 0, List.of());
         }
         world.time.pass(DAYS * DAY_MILLIS);

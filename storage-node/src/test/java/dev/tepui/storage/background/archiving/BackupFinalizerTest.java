@@ -16,6 +16,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class BackupFinalizerTest {
         world.copied(table, damaged.name(), 1_000, 2_000);
         world.copied(table, whole.name(), 1_000, 2_000);
         ArchiveWriter writer = new ArchiveWriter(world.store, damaged, 0);
-        writer.copy(KeyCodec.of(table), Position.START).finish(1_000);
+        writer.copy(KeyCodec.of(table), Position.START, UUID.randomUUID()).finish(1_000);
         writer.changes(Position.START, Position.endOf(9), 0, List.of());
         world.store.names().stream()
                 .filter(name -> name.startsWith(damaged.path() + "0000/changes/0"))
@@ -69,7 +70,7 @@ class BackupFinalizerTest {
         world.store.names().forEach(world.store::delete);
         for (int group = 0; group < ArchiveTaskFixture.GROUPS; group++) {
             new ArchiveWriter(world.store, archive, group)
-                    .copy(KeyCodec.of(table), Position.START)
+                    .copy(KeyCodec.of(table), Position.START, UUID.randomUUID())
                     .finish(1_000);
         }
         world.apply(new Command.FinishBackup("1", 1_000, 0, 0, List.of()));

@@ -214,7 +214,8 @@ class GapDetectorTest {
 
     private List<GroupArchiver> newLeaders(long copyMillis) {
         return IntStream.range(0, ArchiveTaskFixture.GROUPS)
-                .mapToObj(group -> new GroupArchiver(world.parts(copyMillis), group, new TaskMonitor("archiving", 0)))
+                .mapToObj(group ->
+                        new GroupArchiver(world.parts(copyMillis), group, new TaskMonitor("archiving", 0, () -> 0)))
                 .toList();
     }
 

@@ -93,7 +93,7 @@ class SplitGroupTest {
     /** A reader that does not know the new group would search the old one for its changes. */
     @Test
     void shouldNotAdvanceTheRecoveryPointBeforeTheNewGroupIsKnown() {
-        GroupArchiver archiving = new GroupArchiver(world.parts(), GROUP, new TaskMonitor("archiving", 0));
+        GroupArchiver archiving = new GroupArchiver(world.parts(), GROUP, new TaskMonitor("archiving", 0, () -> 0));
         long before = lastMomentAfterARound(archiving);
         GroupLayout.Split split = world.groups.divide(GROUP, middle);
         long meanwhile = lastMomentAfterARound(archiving);
@@ -165,7 +165,7 @@ class SplitGroupTest {
         world.beginBackup(table, "one");
         Table archived = world.settle(world.catalogue().get(table.name()));
         List<GroupArchiver> groups = IntStream.range(0, world.calm.count())
-                .mapToObj(group -> new GroupArchiver(world.parts(), group, new TaskMonitor("archiving", 0)))
+                .mapToObj(group -> new GroupArchiver(world.parts(), group, new TaskMonitor("archiving", 0, () -> 0)))
                 .toList();
         for (int round = 0; round < 2; round++) {
             for (int group = 0; group < groups.size(); group++) {

@@ -25,7 +25,7 @@ class TableArchiverTest {
                 parts,
                 new GroupReader(parts.groups(), parts.threads(), 0),
                 new ArchivedTable(archived, "backup-1"),
-                new TaskMonitor("archiving", 0));
+                new TaskMonitor("archiving", 0, () -> 0));
 
         ArchiveProgress first = archiving.advance(Position.endOf(world.groups.appliedIndex(0)), null);
         assertThat(first.firstMillis()).isZero();

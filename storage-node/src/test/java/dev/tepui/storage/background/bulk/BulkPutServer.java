@@ -36,7 +36,7 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.json.JsonArray;
@@ -287,7 +287,7 @@ final class BulkPutServer implements AutoCloseable {
         server.close();
     }
 
-    private final class RealTime implements Scheduler {
+    private final class RealTime implements LocalScheduler {
         @Override
         public long nowMillis() {
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) + skippedMillis.get();

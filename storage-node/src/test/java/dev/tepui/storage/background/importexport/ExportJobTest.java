@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,7 +107,8 @@ class ExportJobTest {
                 MemoryScratch::new,
                 () -> catalogue,
                 job -> end,
-                () -> MODEL.input("ExportTableToPointInTime"));
+                () -> MODEL.input("ExportTableToPointInTime"),
+                System::currentTimeMillis);
     }
 
     /** A part that is exported twice because of a leader change is identical both times. */
@@ -223,7 +225,7 @@ class ExportJobTest {
         List<ArchiveWriter> writers = new ArrayList<>();
         for (int group = 0; group < GROUPS; group++) {
             writers.add(new ArchiveWriter(stores.ofPool(), ARCHIVE, group));
-            writers.get(group).copy(keys, Position.START).finish(moments[0]);
+            writers.get(group).copy(keys, Position.START, UUID.randomUUID()).finish(moments[0]);
         }
         Position last = Position.START;
         long index = 1;

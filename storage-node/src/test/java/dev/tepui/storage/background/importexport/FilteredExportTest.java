@@ -57,6 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -136,7 +137,7 @@ class FilteredExportTest {
                 .toList();
         for (int group = 0; group < GROUPS; group++) {
             ArchiveWriter writer = new ArchiveWriter(pool, ARCHIVE, group);
-            FullCopy copy = writer.copy(KEYS, Position.START);
+            FullCopy copy = writer.copy(KEYS, Position.START, UUID.randomUUID());
             List<Change> changes = new ArrayList<>();
             for (Key key : all) {
                 if (key.group() == group && random.nextInt(4) > 0) {
@@ -301,7 +302,8 @@ class FilteredExportTest {
                 MemoryScratch::new,
                 () -> catalogue,
                 job -> new ArchiveEnds.End.Reached(ARCHIVE),
-                () -> REQUEST);
+                () -> REQUEST,
+                System::currentTimeMillis);
         String stored = StructureJson.text(request(filter, format, viewOrNull));
         Job.Export work = new Job.Export("arn", ARCHIVE, viewOrNull == null ? 0 : 1_000, 2_000, stored);
         Job job = new Job(

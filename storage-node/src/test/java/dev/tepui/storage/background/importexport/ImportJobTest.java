@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +74,12 @@ class ImportJobTest {
 
     private void startJobs(ObjectStores stores) {
         ImportJob importing = new ImportJob(new ImportJob.Parts(
-                pool, runner, pool, stores, new ImportTableCreator(pool, pool, pool, "us-east-1"), () -> MODEL));
+                pool,
+                runner,
+                pool,
+                stores,
+                new ImportTableCreator(pool, pool, pool, "us-east-1", new Random(1)),
+                () -> MODEL));
         jobs = new JobScheduler(
                 new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, runner),
                 Map.of(Job.Import.class, importing));

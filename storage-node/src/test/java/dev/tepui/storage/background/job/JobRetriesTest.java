@@ -10,13 +10,14 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -98,7 +99,7 @@ class JobRetriesTest {
                 .run(job(), 0);
         assertThat(journal("a").crashed()).isEmpty();
 
-        journal.add(job().id(), 1);
+        journal.add(job().id(), 1, UUID.randomUUID());
         guard.close();
 
         assertThat(journal("a").crashed()).isEmpty();
@@ -129,7 +130,7 @@ class JobRetriesTest {
     }
 
     private void crash(String member, int part) {
-        journal(member).add(job().id(), part);
+        journal(member).add(job().id(), part, UUID.randomUUID());
     }
 
     private void restart(String member) {
@@ -178,7 +179,7 @@ class JobRetriesTest {
     }
 
     /** Runs tasks on a real thread, by a clock that the test advances. */
-    private static final class FastTime implements Scheduler {
+    private static final class FastTime implements LocalScheduler {
         private final ScheduledExecutorService timer =
                 new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
         private final AtomicLong millis = new AtomicLong();

@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -200,7 +201,7 @@ class RestoreJobTest {
         }
         for (int group = 0; group < GROUPS; group++) {
             KeyCodec.Range range = KeyCodec.hashes(0x10000 / GROUPS * group, 0x10000 / GROUPS * (group + 1) - 1);
-            FullCopy copy = new ArchiveWriter(store, ARCHIVE, group).copy(keys, Position.START);
+            FullCopy copy = new ArchiveWriter(store, ARCHIVE, group).copy(keys, Position.START, UUID.randomUUID());
             items.subMap(range.from(), range.to()).values().forEach(copy::add);
             copy.finish(AT_MILLIS);
         }

@@ -10,7 +10,7 @@ import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.MigrationVersion;
 import dev.tepui.storage.pool.migration.MigrationWrite;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  * A source with a stream and a target with versions, in memory. Between every read of the source and its response,
  * clients write to the source, and a random part of the stream is applied. Requests fail at random.
  */
-final class SimulatedTables implements SourceTable, Scheduler {
+final class SimulatedTables implements SourceTable, LocalScheduler {
     /** Clients write only to the items below this ID. */
     static final int HOT_ITEMS = 30;
 

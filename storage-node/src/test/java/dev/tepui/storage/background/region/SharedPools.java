@@ -22,6 +22,7 @@ import dev.tepui.storage.pool.catalogue.TableStepRunner;
 import dev.tepui.storage.pool.catalogue.VersionCleanupStep;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RequestReader;
@@ -148,7 +149,7 @@ final class SharedPools {
                             plain.poolVersion(),
                             plain.capacities(),
                             plain.keyCounters(),
-                            this),
+                            new Operations.Regions(this, new RealTime())),
                     Map.of());
             responses = new RegionRequestHandler(new RegionRequestHandler.Parts(
                     name,
@@ -157,7 +158,7 @@ final class SharedPools {
                     () -> DEFINITIONS,
                     pool::nowMillis,
                     new AntiEntropyResponder(pool, pool::current, Runnable::run),
-                    new FinalReplicationStep(pool, this::isReachable, pool::nowMillis, 0)));
+                    new FinalReplicationStep(pool, this::isReachable, pool::nowMillis, time, 0)));
             arriving = new InboundItemRouter(
                     new InboundItemRouter.Parts(pool, pool::current, OptionalLong::empty, RegionObserver.NONE));
         }

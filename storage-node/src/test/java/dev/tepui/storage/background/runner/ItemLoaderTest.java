@@ -9,7 +9,7 @@ import dev.tepui.storage.pool.admission.Demand;
 import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +28,7 @@ class ItemLoaderTest {
     private static final int ITEM_BYTES = 1_000;
 
     /** Lets every pause pass at once. */
-    private static final class SkippingTime implements Scheduler {
+    private static final class SkippingTime implements LocalScheduler {
         private long millis;
 
         @Override

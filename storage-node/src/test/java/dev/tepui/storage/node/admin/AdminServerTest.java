@@ -27,6 +27,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.simulation.MemoryTables;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,7 +103,7 @@ class AdminServerTest {
         addSections(status, placement);
         ServiceReadiness service = new ServiceReadiness(time::nowMillis);
         AdminRoutes routes = new AdminRoutes();
-        new ProbeAdmin(vertx, () -> readiness, service, () -> failures, registry).register(routes);
+        new ProbeAdmin(Runnable::run, () -> readiness, service, () -> failures, registry).register(routes);
         new MemberAdmin(status, membership, new LeadershipBalancer(parts, (where, byNumber, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);
@@ -135,14 +137,15 @@ class AdminServerTest {
     private void addPoolRoutes(AdminRoutes routes, Placement placement) {
         Groups groups = new StatisticsOnly();
         Backups backups = new Backups(groups, () -> "pool", false, () -> 3, () -> NOW_MILLIS, () -> 1);
-        FenceAdmin fences = new FenceAdmin(tables, new FencingTokens(tables, groups));
+        FenceAdmin fences = new FenceAdmin(tables, new FencingTokens(tables, groups), new Random(1));
         TableStates states = new TableStates(new TableStates.Parts(
                 groups,
                 "us-east-1",
                 () -> OptionalLong.of(NOW_MILLIS),
                 tables::current,
                 backups::unavailableReason,
-                () -> false));
+                () -> false,
+                new RealTime()));
         TableDefinitionJson definitions = new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS));
         fences.register(routes);
         new PlacementAdmin(tables, groups, () -> placement, () -> PoolVersion.FIRST).register(routes, fences);
@@ -431,7 +434,7 @@ class AdminServerTest {
                     + "Transfer-Encoding: chunked\r\n\r\n";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             byte[] chunk = ("4000\r\n" + " ".repeat(0x4000) + "\r\n").getBytes(StandardCharsets.US_ASCII);
-            for (int i = 0; i < AdminRequest.BODY_MAX_BYTES / 0x4000 + 2; i++) {
+            for (int i = 0; i < AdminServer.BODY_MAX_BYTES / 0x4000 + 2; i++) {
                 socket.getOutputStream().write(chunk);
             }
             InputStream in = socket.getInputStream();

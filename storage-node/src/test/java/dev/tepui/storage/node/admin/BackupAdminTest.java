@@ -17,6 +17,7 @@ import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.simulation.MachineGroups;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -60,7 +61,8 @@ class BackupAdminTest {
                     () -> OptionalLong.of(NOW_MILLIS),
                     groups::catalogue,
                     () -> null,
-                    () -> false)),
+                    () -> false,
+                    new RealTime())),
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS)));
 
     @BeforeEach

@@ -18,6 +18,7 @@ import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class FenceAdminTest {
                      "KeySchema": [{"AttributeName": "pk", "KeyType": "HASH"}]}""").toBuffer().getBytes());
 
     private final InMemoryPool pool = new InMemoryPool();
-    private final FenceAdmin admin = new FenceAdmin(pool, new FencingTokens(pool, pool));
+    private final FenceAdmin admin = new FenceAdmin(pool, new FencingTokens(pool, pool), new Random(1));
 
     @BeforeEach
     void upgrade() {
@@ -93,7 +94,7 @@ class FenceAdminTest {
     void shouldIssueNoTokensBeforeAllMembersAreUpgraded() {
         InMemoryPool old = new InMemoryPool();
 
-        assertThat(await(new FenceAdmin(old, new FencingTokens(old, old)).issue())
+        assertThat(await(new FenceAdmin(old, new FencingTokens(old, old), new Random(1)).issue())
                         .status())
                 .isEqualTo(404);
     }

@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.migration.MigrationSession;
 import dev.tepui.storage.pool.migration.Migrations;
 import dev.tepui.storage.simulation.MachineGroups;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -62,7 +63,13 @@ class MigrationJsonTest {
             tables,
             new Backups(groups, () -> "pool", false, () -> PoolVersion.NEWEST, () -> NOW_MILLIS, () -> 1),
             new TableStates(new TableStates.Parts(
-                    groups, "us-east-1", () -> OptionalLong.of(nowMillis), groups::catalogue, () -> null, () -> false)),
+                    groups,
+                    "us-east-1",
+                    () -> OptionalLong.of(nowMillis),
+                    groups::catalogue,
+                    () -> null,
+                    () -> false,
+                    new RealTime())),
             DEFINITIONS);
 
     private static JsonObject manifest() throws IOException {

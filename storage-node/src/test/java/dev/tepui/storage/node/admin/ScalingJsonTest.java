@@ -14,6 +14,7 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.simulation.MachineGroups;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -55,7 +56,8 @@ class ScalingJsonTest {
                     () -> OptionalLong.of(NOW_MILLIS),
                     groups::catalogue,
                     () -> null,
-                    () -> false)),
+                    () -> false,
+                    new RealTime())),
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS)));
 
     private JsonObject put(JsonObject body) {

@@ -7,6 +7,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.catalogue.Backups;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.buffer.Buffer;
@@ -35,7 +36,7 @@ class TablePoliciesTest {
             pool,
             new Backups(pool, () -> "pool", false, () -> 5, pool::nowMillis, () -> 1),
             new TableStates(new TableStates.Parts(
-                    pool, "us-east-1", OptionalLong::empty, pool::current, () -> null, () -> false)),
+                    pool, "us-east-1", OptionalLong::empty, pool::current, () -> null, () -> false, new RealTime())),
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS)));
 
     @BeforeEach

@@ -33,6 +33,7 @@ import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,8 @@ class TableStatesTest {
             OptionalLong::empty,
             () -> new Catalogue(0, Collections.emptySortedMap()),
             () -> null,
-            () -> true));
+            () -> true,
+            new RealTime()));
 
     @Test
     void shouldDescribeIndexesAsTheGoldenFile() throws Exception {

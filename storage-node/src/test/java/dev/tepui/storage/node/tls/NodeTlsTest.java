@@ -7,6 +7,7 @@ import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.certificates.TestCa.Issued;
 import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +171,7 @@ class NodeTlsTest {
     void shouldKeepPollingAfterAFailure() throws IOException {
         ca.issue("one").write(directory, "");
         List<Runnable> scheduled = new ArrayList<>();
-        Scheduler scheduler = new Scheduler() {
+        Scheduler scheduler = new LocalScheduler() {
             @Override
             public long nowMillis() {
                 return 0;

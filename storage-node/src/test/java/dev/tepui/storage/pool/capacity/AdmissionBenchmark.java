@@ -5,6 +5,7 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import java.util.Collections;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,7 @@ public class AdmissionBenchmark {
     private static final long MUCH = 1_000_000_000;
 
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
-    private final Scheduler scheduler = new Scheduler() {
+    private final Scheduler scheduler = new LocalScheduler() {
         @Override
         public long nowMillis() {
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

@@ -340,7 +340,7 @@ class OperatorProvisioningTest {
 
     @Test
     void shouldCreateChangeAndDeleteInTheCatalogueWithoutAnOperator() {
-        CatalogueProvisioning own = new CatalogueProvisioning(tables);
+        CatalogueProvisioning own = new CatalogueProvisioning(tables, new VirtualTime());
         assertThat(await(own.create(ORDERS, new byte[0], null)).name()).isEqualTo("orders");
         assertThat(failure(() -> await(own.create(ORDERS, new byte[0], null))))
                 .isInstanceOfSatisfying(

@@ -18,8 +18,8 @@ import dev.tepui.storage.model.region.SettingVersions;
 import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.node.tls.RegionTls;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
+import dev.tepui.storage.simulation.LocalScheduler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -419,7 +419,7 @@ class RegionLinkTest {
     }
 
     /** A scheduler with shortened delays. */
-    private static final class QuickTime implements Scheduler {
+    private static final class QuickTime implements LocalScheduler {
         @Override
         public long nowMillis() {
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

@@ -14,6 +14,7 @@ import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.List;
 import java.util.OptionalLong;
@@ -29,7 +30,7 @@ class TokenClaimsTest {
             Function.ATTRIBUTE_EXISTS, List.of(new Operand.Path(List.of(new Operand.Name("nothing")))));
 
     /** Time does not pass, so no claim is ever written. */
-    private static final Scheduler STANDSTILL = new Scheduler() {
+    private static final Scheduler STANDSTILL = new LocalScheduler() {
         @Override
         public long nowMillis() {
             return 0;

@@ -58,7 +58,15 @@ public final class DaxEndpoints {
      * @param self this member
      */
     public DaxEndpoints(Supplier<MemberList> members, Member self, Scheduler scheduler) {
-        this(members, self, scheduler, task -> Thread.ofVirtual().start(task), InetAddress::getAllByName);
+        this(
+                members,
+                self,
+                scheduler,
+                task -> scheduler
+                        .machine()
+                        .newWaitingThread("dax-endpoints", task)
+                        .start(),
+                InetAddress::getAllByName);
     }
 
     DaxEndpoints(Supplier<MemberList> members, Member self, Scheduler scheduler, Executor blocking, Resolver resolver) {

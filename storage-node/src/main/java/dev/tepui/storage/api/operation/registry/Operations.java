@@ -37,6 +37,7 @@ import dev.tepui.storage.api.operation.transaction.TransactReader;
 import dev.tepui.storage.api.operation.transaction.TransactWriteItems;
 import dev.tepui.storage.api.operation.transaction.TransactWriter;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.catalogue.Tables;
@@ -97,7 +98,6 @@ public final class Operations {
      * @param poolVersion determines which commands may be written
      * @param capacities the capacity limits of tables
      * @param keyCounters the counters of Contributor Insights
-     * @param link the link to other regions
      */
     public record Environment(
             Tables tables,
@@ -111,7 +111,10 @@ public final class Operations {
             PoolVersion poolVersion,
             TableCapacities capacities,
             KeyCounters keyCounters,
-            RegionLink link) {}
+            Regions regions) {}
+
+    /** The link to other regions, and the timer with which a request waits for them. */
+    public record Regions(RegionLink link, Timing timer) {}
 
     /**
      * An operation with its request shape.
@@ -144,12 +147,15 @@ public final class Operations {
         Provisioning provisioning = environment.provisioning();
         ReplicaUpdater replicas = new ReplicaUpdater(new ReplicaUpdater.Parts(
                 environment.encryption(),
-                environment.link(),
+                environment.regions().link(),
                 environment.tables(),
                 groups,
                 provisioning,
                 new FinalReplicationStep(
-                        groups, region -> environment.link().contact(region).reachable(), environment.epochMillis())));
+                        groups,
+                        region -> environment.regions().link().contact(region).reachable(),
+                        environment.epochMillis(),
+                        environment.regions().timer())));
         Map<String, Operation> operations = new LinkedHashMap<>();
         operations.put("BatchExecuteStatement", new BatchExecuteStatement(lookup, groups, writer));
         operations.put("BatchGetItem", new BatchGetItem(lookup, groups));

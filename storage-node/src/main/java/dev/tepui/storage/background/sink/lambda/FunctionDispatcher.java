@@ -10,7 +10,6 @@ import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +54,8 @@ public final class FunctionDispatcher implements AutoCloseable {
                         : messenger.send(address, message.encode(), MESSAGE_TIMEOUT);
             }
         };
-        queues = new InvocationQueues(link, scheduler::nowMillis, new SecureRandom());
+        queues = new InvocationQueues(
+                link, scheduler::nowMillis, scheduler.machine().random());
         instances = new FunctionInstances(link, scheduler::nowMillis);
         tasks = List.of(
                 PeriodicTask.of("function-timeouts", EXPIRY_MILLIS, scheduler, queues::expire),

@@ -35,7 +35,8 @@ final class LogPurge implements AutoCloseable {
         this.store = store;
         this.replicas = replicas;
         int interval = settings.purgeIntervalMs();
-        this.monitor = new TaskMonitor("raft-log-purge", interval);
+        this.monitor =
+                new TaskMonitor("raft-log-purge", interval, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         timer.scheduleWithFixedDelay(() -> monitor.run(this::run), interval, interval, TimeUnit.MILLISECONDS);
     }
 

@@ -1,0 +1,32 @@
+package dev.tepui.storage.node;
+
+import dev.tepui.storage.api.Api;
+import dev.tepui.storage.api.connection.ApiServerConfig;
+import javax.net.ssl.X509ExtendedKeyManager;
+
+/** Derives the settings of the client API from the configuration. */
+final class ApiSettings {
+    private ApiSettings() {}
+
+    /** Builds the settings; {@code key} is null without TLS. */
+    static Api.Settings of(Configuration configuration, X509ExtendedKeyManager key, boolean encrypted) {
+        AcceleratorSettings accelerator = configuration.accelerator();
+        TlsSettings tls = configuration.tls();
+        return new Api.Settings(
+                server(configuration, configuration.ports().api()).with(tls.api(key)),
+                accelerator.enabled()
+                        ? server(configuration, accelerator.port()).with(accelerator.tls(key, tls.tlsOnly()))
+                        : null,
+                configuration.region(),
+                encrypted,
+                configuration.collectionMaxBytes(),
+                configuration.streamRetentionMillis());
+    }
+
+    private static ApiServerConfig server(Configuration configuration, int port) {
+        return ApiServerConfig.of(
+                configuration.listenAddress(),
+                port,
+                Math.max(1, Runtime.getRuntime().availableProcessors()));
+    }
+}

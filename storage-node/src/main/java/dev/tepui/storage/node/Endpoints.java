@@ -1,0 +1,31 @@
+package dev.tepui.storage.node;
+
+import dev.tepui.storage.api.Api;
+import dev.tepui.storage.background.region.RegionWork;
+import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
+import dev.tepui.storage.node.admin.AdminRoutes;
+import dev.tepui.storage.node.admin.AdminServer;
+import dev.tepui.storage.pool.membership.ServiceReadiness;
+import dev.tepui.storage.pool.placement.Scheduler;
+import io.prometheus.client.CollectorRegistry;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What a node serves on its {@link Listeners}.
+ *
+ * @param admin null for the standalone server
+ * @param functions the Lambda Runtime API
+ * @param failures the known failures that only a restart can fix; never blocks
+ */
+public record Endpoints(
+        Admin admin,
+        Api.Handlers api,
+        RegionWork regions,
+        RuntimeApiServer.Parts functions,
+        Supplier<List<String>> failures,
+        Scheduler scheduler,
+        CollectorRegistry metrics) {
+    /** The admin API. */
+    public record Admin(AdminRoutes routes, AdminServer.Guard guard, ServiceReadiness service) {}
+}

@@ -1,0 +1,51 @@
+package dev.tepui.storage.node;
+
+import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.encryption.EncryptedFiles;
+import dev.tepui.storage.group.store.Compactions;
+import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.node.metrics.WritePathMetrics;
+import dev.tepui.storage.pool.LocalVectors;
+import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.pool.protection.ResourcePressure;
+import java.util.List;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
+
+/** A node's store and consensus engine, and the volume that holds their files. */
+public interface Engines extends AutoCloseable {
+    /** The sources of the engines' metrics. */
+    record Statistics(
+            LongSupplier logMemoryBytes, IntToLongFunction proposalsInFlight, WritePathMetrics.Sources writePath) {}
+
+    /** Returns the store. */
+    Store store();
+
+    /** Returns the control of the store's compactions. */
+    Compactions compactions();
+
+    /** Returns the consensus engine. */
+    Consensus consensus();
+
+    /** Returns the data volume. */
+    ResourcePressure.Volume volume();
+
+    /** Returns the memory and the files for vector indexes. */
+    LocalVectors.Storage vectors();
+
+    /** Returns the files that encryption at rest covers. */
+    List<EncryptedFiles> encryptedFiles();
+
+    /** Returns the members to which this one is connected without TLS. */
+    List<String> plaintextPeers();
+
+    /** Returns the sources of metrics. */
+    Statistics statistics();
+
+    /** Adapts the engines' own background work to a member, before any replica starts. */
+    void start(PoolMember pool, Scheduler scheduler);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,38 @@
+package dev.tepui.storage.node;
+
+import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.background.migration.source.SourceSettings;
+import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.background.sink.Poster;
+import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.node.admin.AdminToken;
+import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.pool.provisioning.OperatorConnection;
+import dev.tepui.storage.pool.region.RegionLink;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** A node's connections to everything but the other members of its pool. */
+public interface Network extends AutoCloseable {
+    /** Opens the object stores, which the caller closes. */
+    ObjectStores openObjectStores();
+
+    /** Returns the HTTP client of stream sinks. */
+    Poster poster();
+
+    /** Opens the source table of a migration. */
+    SourceTable openSource(SourceSettings settings, ExternalCredentials credentials, LongSupplier epochMillis);
+
+    /** Returns the connection to the operator, or null if the pool has none. Called once. */
+    OperatorConnection connectToOperator(AdminToken token);
+
+    /** Returns the link to other regions. Called once. {@code poolMillis} is empty while the pool's time is unknown. */
+    RegionLink connectToRegions(Scheduler scheduler, Supplier<OptionalLong> poolMillis);
+
+    /** Opens the admin port, and prepares the others. Blocks. Called once, after {@link #connectToRegions}. */
+    Listeners listen(Endpoints endpoints);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,84 @@
+package dev.tepui.storage.node;
+
+import dev.tepui.storage.api.http.ForwardedRequests;
+import dev.tepui.storage.node.metrics.RegionCaMetrics;
+import dev.tepui.storage.node.tls.RegionTls;
+import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.pool.region.RegionClient;
+import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.pool.region.RegionServer;
+import io.vertx.core.Vertx;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
+
+/** Owns a node's client and server for cross-region traffic. Neither exists if the pool has no peer regions. */
+final class RegionPort implements AutoCloseable {
+    private static final int THREADS = 2;
+
+    private final Configuration configuration;
+    private final Vertx vertx;
+    private final Supplier<OptionalLong> poolMillis;
+    private final RegionTls tls;
+    private final RegionClient client;
+    private final ExecutorService executor;
+    private RegionServer server;
+
+    /** Does not connect or listen until {@link #start}. */
+    RegionPort(Configuration configuration, Vertx vertx, Scheduler scheduler, Supplier<OptionalLong> poolMillis) {
+        this.configuration = configuration;
+        this.vertx = vertx;
+        this.poolMillis = poolMillis;
+        // The queue is bounded by the number of requests that the server accepts concurrently.
+        executor = scheduler.machine().newPool("region", THREADS, Integer.MAX_VALUE);
+        tls = configuration.regions().open(configuration.region());
+        client = tls == null
+                ? null
+                : new RegionClient(new RegionClient.Parts(
+                        vertx, scheduler, configuration.region(), tls::peers, tls.key(), poolMillis));
+    }
+
+    RegionLink link() {
+        return client == null ? RegionLink.NONE : client;
+    }
+
+    /** Connects to the peer regions and starts the server. Completes once it is listening. */
+    CompletionStage<Integer> start(Endpoints endpoints) {
+        if (tls == null) {
+            return CompletableFuture.completedFuture(0);
+        }
+        endpoints
+                .metrics()
+                .register(new RegionCaMetrics(tls::peers, endpoints.scheduler().machine()::epochMillis));
+        tls.watch(endpoints.scheduler());
+        client.start();
+        server = new RegionServer(new RegionServer.Parts(
+                tls::peers,
+                tls.key(),
+                poolMillis,
+                endpoints.regions().host(),
+                endpoints.regions()::take,
+                new ForwardedRequests(endpoints.api().api())::execute,
+                executor));
+        return server.start(
+                vertx, configuration.listenAddress(), configuration.regions().port());
+    }
+
+    /** Stops the server. */
+    void stop() {
+        if (server != null) {
+            server.stop().toCompletableFuture().join();
+        }
+    }
+
+    /** Closes the client. */
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+        }
+        executor.shutdown();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.tepui.storage.task;
+
+import java.security.SecureRandom;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** The machine on which this process runs. */
+public final class LocalMachine implements Machine {
+    /** The only instance. */
+    public static final Machine INSTANCE = new LocalMachine();
+
+    private static final int IDLE_THREAD_SECONDS = 15;
+
+    private final Random random = new SecureRandom();
+
+    private LocalMachine() {}
+
+    @Override
+    public long epochMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public Random random() {
+        return random;
+    }
+
+    @Override
+    public UUID uuid() {
+        return UUID.randomUUID();
+    }
+
+    @Override
+    public int processors() {
+        return Runtime.getRuntime().availableProcessors();
+    }
+
+    @Override
+    public Thread newThread(String name, Runnable task) {
+        return Thread.ofPlatform().daemon().name(name).unstarted(task);
+    }
+
+    @Override
+    public Thread newWaitingThread(String name, Runnable task) {
+        return Thread.ofVirtual().name(name).unstarted(task);
+    }
+
+    @Override
+    public ExecutorService newPool(String name, int threads, int queuedMax) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                IDLE_THREAD_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(queuedMax),
+                Thread.ofPlatform().daemon().name(name + "-", 0).factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public boolean await(CompletableFuture<?> future, long millis) throws InterruptedException {
+        CountDownLatch completed = new CountDownLatch(1);
+        future.whenComplete((result, failure) -> completed.countDown());
+        return completed.await(millis, TimeUnit.MILLISECONDS);
+    }
+}
