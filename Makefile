@@ -2,7 +2,7 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 
-.PHONY: help up serve down test test-system test-unit test-integration test-e2e test-one test-nightly coverage images dist test-dist bench crds docs format clean
+.PHONY: help up serve down test test-system test-unit test-integration test-e2e test-one test-nightly simulate coverage images dist test-dist bench crds docs format clean
 
 help: ## Print this help
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -36,6 +36,9 @@ test-one: ## Run one test class or method: T=RouterTest or T='RouterTest#shouldX
 
 test-nightly: ## Run all tests, including the slow ones, with a fresh seed; takes hours
 	@build/test nightly
+
+simulate: ## Simulate whole pools under faults for MINUTES=1, or repeat one run with SEED=…
+	@build/simulate "$(SEED)" "$(MINUTES)" "$(WITHOUT)"
 
 coverage: ## Run the unit and integration tests, and write target/site/jacoco/index.html in each module
 	@build/test coverage

@@ -38,6 +38,7 @@
     <argLine/>
     <!-- Test JVMs run most code only briefly, so the optimizing compiler would cost more CPU than it saves. -->
     <test.jvm.options>-XX:TieredStopAtLevel=1</test.jvm.options>
+    <simulation.jvm.options/>
     <!-- The JUnit tag expression that selects the tests. build/test sets it. -->
     <test.tags>any() | none()</test.tags>
     <!-- The coverage profile sets this to the JaCoCo agent. -->
@@ -148,7 +149,7 @@
           <version>3.5.3</version>
           <configuration>
             <!-- The serial collector and huge pages make the tests cheaper, as they do a storage node (storage-node/jvm.options). -->
-            <argLine>-XX:+UseSerialGC -Xms512m -XX:+UseTransparentHugePages -Xlog:pagesize=error ${test.jvm.options} @{coverage.agent} ${argLine}</argLine>
+            <argLine>-XX:+UseSerialGC -Xms512m -XX:+UseTransparentHugePages -Xlog:pagesize=error ${test.jvm.options} ${simulation.jvm.options} @{coverage.agent} ${argLine}</argLine>
             <groups>${test.tags}</groups>
             <enableOutErrElements>false</enableOutErrElements>
             <trimStackTrace>false</trimStackTrace>

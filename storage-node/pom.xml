@@ -15,6 +15,8 @@
     <vector.instructions>dev/tepui/storage/group/vector/SimdKernel.java</vector.instructions>
     <!-- Vector search is very slow without the optimizing compiler. -->
     <test.jvm.options>--add-modules=jdk.incubator.vector</test.jvm.options>
+    <!-- The simulation schedules virtual threads itself, and abandons those of killed members. -->
+    <simulation.jvm.options>--add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</simulation.jvm.options>
   </properties>
 
   <dependencies>

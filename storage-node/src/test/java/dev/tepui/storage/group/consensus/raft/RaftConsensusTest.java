@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.rpc.RaftClientService;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
-import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.OperationalException;
@@ -138,22 +137,6 @@ class RaftConsensusTest {
     }
 
     @Test
-    void shouldReplicateToThreeMembers() throws Exception {
-        pool(3, 3, NEVER).startAll();
-        for (int group = 0; group < 3; group++) {
-            pool.putMany(group, 0, 20);
-            pool.awaitEqualContent(group);
-        }
-        Pool.Member follower = pool.follower(0);
-        assertThat(follower.machines.get(0).content()).hasSize(20);
-        assertThat(Set.copyOf(follower.machines.get(0).arrived)).hasSize(20);
-        assertThat(follower.replica(0).leader()).contains(pool.leader(0).address);
-        assertThat(follower.replica(0).status().role()).isEqualTo("FOLLOWER");
-        assertThat(Pool.propose(follower, 0, "x=1")).isInstanceOf(Replica.Rejected.class);
-        assertThatThrownBy(() -> get(follower.replica(0).readBarrier())).hasCauseInstanceOf(NotLeaderException.class);
-    }
-
-    @Test
     void shouldRejectWhatExceedsTheProposalsInFlight() throws Exception {
         pool(3, 1, NEVER).startAll();
         Pool.Member leader = pool.leader(0);
@@ -170,21 +153,6 @@ class RaftConsensusTest {
         assertThat(applied).isGreaterThanOrEqualTo(512);
         assertThat(applied + rejected).isEqualTo(5000);
         assertThat(leader.machines.get(0).content()).hasSize((int) applied);
-    }
-
-    @Test
-    void shouldElectAnotherLeaderAfterAKillAndLoseNothing() throws Exception {
-        pool(3, 1, NEVER).startAll();
-        pool.putMany(0, 0, 30);
-        Pool.Member old = pool.leader(0);
-        pool.kill(old);
-        long start = System.nanoTime();
-        pool.put(0, "after", "1");
-        System.out.println("writes resumed after " + (System.nanoTime() - start) / 1_000_000 + " ms");
-        assertThat(pool.leader(0).machines.get(0).content()).hasSize(31);
-        pool.start(old, pool.addresses());
-        pool.awaitEqualContent(0);
-        assertThat(old.machines.get(0).content()).hasSize(31);
     }
 
     /** The leader's view of the others predates the suspend; only they can confirm that it still leads. */
@@ -213,19 +181,6 @@ class RaftConsensusTest {
         await().atMost(Pool.PATIENCE)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> ((RaftReplica) pool.leader(0).replica(0)).holdsLease());
-    }
-
-    @Test
-    void shouldTransferLeadership() throws Exception {
-        pool(3, 1, NEVER).startAll();
-        Pool.Member leader = pool.leader(0);
-        Pool.Member follower = pool.follower(0);
-        pool.put(0, "a", "1");
-        assertThat(leader).isNotSameAs(follower);
-        transferLeadership(follower.address, () -> pool.leader(0) == follower);
-        transferLeadership(null, () -> pool.leader(0) != follower);
-        assertThat(get(CompletableFuture.completedFuture(Pool.propose(pool.leader(0), 0, "a=2"))))
-                .isInstanceOf(Replica.Applied.class);
     }
 
     @Test
@@ -260,42 +215,6 @@ class RaftConsensusTest {
                 .until(() -> pool.running().stream()
                         .allMatch(member ->
                                 ((RaftReplica) member.replica(0)).machine().appliedSinceSave() < 10));
-    }
-
-    /**
-     * Recovery from a lost disk: the member starts empty, is removed, is added again, and catches up with a Raft
-     * snapshot.
-     */
-    @Test
-    void shouldReadmitAWipedMemberOnlyAfterRemoval() throws Exception {
-        pool(3, 1, 10).startAll();
-        pool.putMany(0, 0, 40);
-        awaitPurge();
-        Pool.Member lost = pool.follower(0);
-        pool.kill(lost);
-        pool.wipe(lost);
-        pool.start(lost, List.of());
-        pool.putMany(0, 40, 80);
-        assertThat(lost.machines.get(0).content()).isEmpty();
-        assertThat(lost.replica(0).leader()).isEmpty();
-        Replica leader = pool.leader(0).replica(0);
-        assertThatThrownBy(() -> get(leader.addMember(lost.address))).hasMessageContaining("lost its data");
-        get(leader.removeMember(lost.address));
-        assertThat(leader.status().peers()).doesNotContain(lost.address).hasSize(2);
-        get(leader.removeMember(lost.address));
-        get(leader.addMember(lost.address));
-        get(leader.addMember(lost.address));
-        assertThat(leader.status().peers())
-                .containsExactlyElementsOf(pool.addresses().stream().sorted().toList());
-        pool.awaitEqualContent(0);
-        assertThat(lost.machines.get(0).content()).hasSize(80);
-        // It is a full member now, so the group survives the loss of another one.
-        pool.kill(pool.running().stream()
-                .filter(member -> member != lost)
-                .findFirst()
-                .orElseThrow());
-        pool.put(0, "after", "1");
-        pool.awaitEqualContent(0);
     }
 
     /** Until a membership change has completed, the old members still count, even if another leader began it. */

@@ -5,6 +5,8 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -13,22 +15,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An in-memory store for tests. {@link #crashed} simulates a crash, which only flushed data survives. */
 public final class MemoryStore implements Store {
     private final Map<Family, NavigableMap<byte[], byte[]>> current;
     private Map<Family, NavigableMap<byte[], byte[]>> durable;
 
-    /** The families of {@link #current} that are shared with other views and must be copied on write. */
-    private final Set<Family> shared = EnumSet.noneOf(Family.class);
+    /** For each family of {@link #current}, the number of views that share it. It is then copied on write. */
+    private final Map<Family, AtomicInteger> sharers = new EnumMap<>(Family.class);
 
     private StoreException failure;
     private boolean closed;
@@ -62,12 +63,15 @@ public final class MemoryStore implements Store {
     }
 
     private Map<Family, NavigableMap<byte[], byte[]>> share() {
-        shared.addAll(current.keySet());
+        current.keySet()
+                .forEach(family -> sharers.computeIfAbsent(family, none -> new AtomicInteger())
+                        .incrementAndGet());
         return new EnumMap<>(current);
     }
 
     private NavigableMap<byte[], byte[]> toChange(Family family) {
-        if (shared.remove(family)) {
+        AtomicInteger views = sharers.remove(family);
+        if (views != null && views.get() > 0) {
             current.put(family, new TreeMap<>(current.get(family)));
         }
         return current.get(family);
@@ -110,13 +114,13 @@ public final class MemoryStore implements Store {
     @Override
     public synchronized byte[] get(Family family, byte[] key) {
         check();
-        return new View(current).get(family, key);
+        return new View(current, List.of()).get(family, key);
     }
 
     @Override
     public synchronized Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
         check();
-        return new View(current).scan(family, from, to, ascending);
+        return new View(current, List.of()).scan(family, from, to, ascending);
     }
 
     @Override
@@ -127,7 +131,8 @@ public final class MemoryStore implements Store {
     @Override
     public synchronized Snapshot snapshot() {
         check();
-        return new View(share());
+        Map<Family, NavigableMap<byte[], byte[]>> content = share();
+        return new View(content, List.copyOf(sharers.values()));
     }
 
     @Override
@@ -137,7 +142,8 @@ public final class MemoryStore implements Store {
             for (Range range : ranges) {
                 String name = range.family().diskName() + "-" + names.size() + ".entries";
                 try (Cursor cursor = view.scan(range.family(), range.from(), range.to(), true);
-                        DataOutputStream out = new DataOutputStream(Files.newOutputStream(directory.resolve(name)))) {
+                        DataOutputStream out = new DataOutputStream(
+                                new BufferedOutputStream(Files.newOutputStream(directory.resolve(name))))) {
                     out.writeUTF(range.family().name());
                     while (cursor.next()) {
                         out.writeInt(cursor.key().length);
@@ -159,7 +165,8 @@ public final class MemoryStore implements Store {
     public synchronized void importFiles(Path directory, List<String> files) {
         check();
         for (String file : files) {
-            try (DataInputStream in = new DataInputStream(Files.newInputStream(directory.resolve(file)))) {
+            try (DataInputStream in =
+                    new DataInputStream(new BufferedInputStream(Files.newInputStream(directory.resolve(file))))) {
                 Family family = Family.valueOf(in.readUTF());
                 durable.put(family, new TreeMap<>(durable.get(family)));
                 for (int length = in.readInt(); length >= 0; length = in.readInt()) {
@@ -211,8 +218,10 @@ public final class MemoryStore implements Store {
 
     private static final class View implements Snapshot {
         private final Map<Family, NavigableMap<byte[], byte[]>> content;
+        private List<AtomicInteger> counts;
 
-        View(Map<Family, NavigableMap<byte[], byte[]>> content) {
+        View(Map<Family, NavigableMap<byte[], byte[]>> content, List<AtomicInteger> counts) {
+            this.counts = counts;
             this.content = content;
         }
 
@@ -233,7 +242,10 @@ public final class MemoryStore implements Store {
         }
 
         @Override
-        public void close() {}
+        public synchronized void close() {
+            counts.forEach(AtomicInteger::decrementAndGet);
+            counts = List.of();
+        }
     }
 
     private static final class EntryCursor implements Cursor {

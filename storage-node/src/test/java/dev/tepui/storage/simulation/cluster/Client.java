@@ -1,0 +1,95 @@
+package dev.tepui.storage.simulation.cluster;
+
+import dev.tepui.storage.api.operation.Invocation;
+import dev.tepui.storage.simulation.kernel.EventLoop;
+import dev.tepui.storage.simulation.kernel.Situation;
+import dev.tepui.storage.simulation.kernel.Trace;
+import dev.tepui.storage.task.OperationalException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Calls the public API of random members, as an SDK does behind a Service. Requests are JSON with single quotes and
+ * format specifiers. All methods block.
+ */
+public final class Client {
+    static final long TIMEOUT_MILLIS = 15_000;
+
+    private static final int ATTEMPTS_MAX = 3;
+
+    private final World world;
+    private final SimulatedPool pool;
+    private final EventLoop loop;
+
+    Client(World world, SimulatedPool pool) {
+        this.world = world;
+        this.pool = pool;
+        loop = world.loop;
+    }
+
+    /** Sends a request without retries. */
+    public Response once(String operation, String request, Object... arguments) {
+        return attempt(operation, json(request, arguments), null);
+    }
+
+    /** Sends a request with the retries and the headers of an SDK. */
+    public Response call(String operation, String request, Object... arguments) {
+        String json = json(request, arguments);
+        String id = loop.main().uuid().toString();
+        boolean mayBeApplied = false;
+        for (int attempt = 1; ; attempt++) {
+            Response response =
+                    attempt(operation, json, Invocation.of(id, "attempt=" + attempt + "; max=" + ATTEMPTS_MAX, null));
+            if (!response.isTransient() || attempt == ATTEMPTS_MAX) {
+                if (mayBeApplied && response.isSuccess()) {
+                    loop.reach(Situation.RETRY_AFTER_UNKNOWN_OUTCOME);
+                }
+                return new Response(response.status(), response.body(), mayBeApplied);
+            }
+            mayBeApplied |= response.isUnknown();
+            loop.pause(loop.random().nextInt(100 << attempt));
+        }
+    }
+
+    /** Repeats a request as new calls until it succeeds or fails for good. */
+    public Response persistently(String operation, String request, Object... arguments) {
+        List<Response> responses = new ArrayList<>();
+        world.await("a response to " + operation, () -> {
+            responses.add(once(operation, request, arguments));
+            return !responses.getLast().isTransient();
+        });
+        return new Response(
+                responses.getLast().status(),
+                responses.getLast().body(),
+                responses.stream().anyMatch(Response::isUnknown));
+    }
+
+    private static String json(String request, Object... arguments) {
+        return request.formatted(arguments).replace('\'', '"');
+    }
+
+    private Response attempt(String operation, String json, Invocation invocationOrNull) {
+        SimulatedMember member = pool.anyListening().orElse(null);
+        SimulatedListeners ports = member == null ? null : member.ports();
+        long sentMicros = loop.nowMicros();
+        Response response = world.links
+                .call(
+                        loop.main(),
+                        member == null ? null : member.process(),
+                        TIMEOUT_MILLIS,
+                        () -> ports.isListening()
+                                ? ports.call(operation, json, invocationOrNull)
+                                : CompletableFuture.failedFuture(new OperationalException("the port is closed")))
+                .exceptionally(Response::of)
+                .join();
+        loop.note(operation + " to " + (member == null ? "no member" : member.host()) + " at "
+                + Trace.time(sentMicros).strip() + " " + json + " -> " + response);
+        if (response.isUnknown()) {
+            loop.reach(Situation.OUTCOME_UNKNOWN);
+        } else if (response.error().startsWith("Throttling")) {
+            loop.reach(Situation.REQUEST_THROTTLED);
+        }
+        return response;
+    }
+}

@@ -1,0 +1,138 @@
+package dev.tepui.storage.simulation.cluster;
+
+import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.background.migration.source.SourceSettings;
+import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.background.sink.Poster;
+import dev.tepui.storage.group.encryption.KeyRing;
+import dev.tepui.storage.group.vector.HnswFiles;
+import dev.tepui.storage.group.vector.VectorMemory;
+import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.node.Adapters;
+import dev.tepui.storage.node.Endpoints;
+import dev.tepui.storage.node.Engines;
+import dev.tepui.storage.node.Listeners;
+import dev.tepui.storage.node.Network;
+import dev.tepui.storage.node.admin.AdminToken;
+import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.storage.pool.LocalVectors;
+import dev.tepui.storage.pool.admission.Timing;
+import dev.tepui.storage.pool.load.CpuUsage;
+import dev.tepui.storage.pool.membership.NodeDirectory;
+import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.pool.provisioning.OperatorConnection;
+import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.simulation.kernel.SimulatedProcess;
+import dev.tepui.storage.task.Machine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The adapters of one process of a simulated member. */
+final class SimulatedAdapters implements Adapters, Network {
+    private static final long VECTOR_BYTES = 1 << 20;
+
+    private final World world;
+    private final SimulatedMember member;
+    private final SimulatedProcess process;
+    private NodeDirectory directory;
+    private SimulatedListeners ports;
+
+    SimulatedAdapters(World world, SimulatedMember member, SimulatedProcess process) {
+        this.world = world;
+        this.member = member;
+        this.process = process;
+    }
+
+    /** Returns null while the node is being opened. */
+    SimulatedListeners ports() {
+        return ports;
+    }
+
+    /** Ends the process at once. The operating system then releases its lock. */
+    void kill() {
+        process.kill();
+        if (directory != null) {
+            directory.close();
+        }
+    }
+
+    @Override
+    public Engines openEngines(NodeDirectory opened, KeyRing ring, Placements placements, NodeTls tls) {
+        directory = opened;
+        try {
+            // A data directory without these counts as damaged.
+            Files.createDirectories(directory.store());
+            Files.createDirectories(directory.raft());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new SimulatedEngines(
+                member.store(),
+                member.pool().groups().open(process, member.address()),
+                member.volume(),
+                new LocalVectors.Storage(new VectorMemory(VECTOR_BYTES), new HnswFiles(directory.hnsw(), null)));
+    }
+
+    @Override
+    public Timing timer() {
+        return process;
+    }
+
+    @Override
+    public Machine machine() {
+        return process;
+    }
+
+    @Override
+    public CpuUsage cpus() {
+        return new CpuUsage(process::processors, () -> 0, () -> -1);
+    }
+
+    @Override
+    public Network openNetwork(NodeTls tls) {
+        return this;
+    }
+
+    @Override
+    public ObjectStores openObjectStores() {
+        return world.buckets.connect(member.pool().region());
+    }
+
+    @Override
+    public Poster poster() {
+        return world.receiver.connect(world.links, process);
+    }
+
+    @Override
+    public SourceTable openSource(SourceSettings settings, ExternalCredentials credentials, LongSupplier epochMillis) {
+        return world.source;
+    }
+
+    @Override
+    public OperatorConnection connectToOperator(AdminToken token) {
+        return null;
+    }
+
+    @Override
+    public RegionLink connectToRegions(Scheduler scheduler, Supplier<OptionalLong> poolMillis) {
+        return world.regions.size() == 1
+                ? RegionLink.NONE
+                : new SimulatedRegionLink(world, member, scheduler, poolMillis);
+    }
+
+    @Override
+    public Listeners listen(Endpoints endpoints) {
+        ports = new SimulatedListeners(endpoints);
+        return ports;
+    }
+
+    @Override
+    public void close() {
+        // The member kills the process when the node has been closed.
+    }
+}

@@ -1,0 +1,97 @@
+package dev.tepui.storage.simulation.cluster;
+
+import dev.tepui.storage.archive.objectstore.ObjectStore;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.simulation.kernel.EventLoop;
+import dev.tepui.storage.simulation.kernel.Situation;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** An object store that can be slow and can fail. A failed write may have taken effect. */
+public final class SimulatedBuckets {
+    private final EventLoop loop;
+    private final Map<String, MemoryObjectStore> buckets = new TreeMap<>();
+    private final Disturbance disturbance;
+
+    SimulatedBuckets(EventLoop loop) {
+        this.loop = loop;
+        disturbance = new Disturbance(
+                loop,
+                () -> new ObjectStoreException(
+                        ObjectStoreException.Kind.UNAVAILABLE, "the connection was reset", null));
+    }
+
+    public Disturbance disturbance() {
+        return disturbance;
+    }
+
+    /** Returns a bucket without delays and failures. The bucket of a pool has the name of its region. */
+    public MemoryObjectStore bucket(String name) {
+        return buckets.computeIfAbsent(name, absent -> new MemoryObjectStore());
+    }
+
+    ObjectStores connect(String region) {
+        return new ObjectStores() {
+            @Override
+            public ObjectStore ofPool() {
+                return bucket(region);
+            }
+
+            @Override
+            public ObjectStore bucket(String name) {
+                return new Remote(SimulatedBuckets.this.bucket(name));
+            }
+        };
+    }
+
+    private final class Remote implements ObjectStore {
+        private final ObjectStore bucket;
+
+        Remote(ObjectStore bucket) {
+            this.bucket = bucket;
+        }
+
+        @Override
+        public void put(String name, byte[] content) {
+            disturbance.travel();
+            bucket.put(name, content);
+            try {
+                disturbance.travel();
+            } catch (ObjectStoreException lost) {
+                loop.reach(Situation.OBJECT_WRITTEN_DESPITE_FAILURE);
+                throw lost;
+            }
+        }
+
+        @Override
+        public InputStream get(String name) {
+            return disturbance.call(() -> bucket.get(name));
+        }
+
+        @Override
+        public void list(String prefix, Predicate<Entry> visitor) {
+            List<Entry> page = new ArrayList<>();
+            disturbance.travel();
+            bucket.list(prefix, page::add);
+            disturbance.travel();
+            for (Entry entry : page) {
+                if (!visitor.test(entry)) {
+                    return;
+                }
+            }
+        }
+
+        @Override
+        public void delete(String name) {
+            disturbance.travel();
+            bucket.delete(name);
+            disturbance.travel();
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.tepui.storage.simulation.cluster;
+
+import dev.tepui.storage.api.access.AccessGate;
+import dev.tepui.storage.api.access.Authentication;
+import dev.tepui.storage.api.access.signature.RequestHead;
+import dev.tepui.storage.api.http.ApiServer;
+import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.Invocation;
+import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.api.operation.RequestAdmission;
+import dev.tepui.storage.api.operation.RequestOrigin;
+import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.api.request.Dispatcher;
+import dev.tepui.storage.api.request.RequestMemory;
+import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.node.Endpoints;
+import dev.tepui.storage.node.Listeners;
+import dev.tepui.storage.node.admin.AdminCall;
+import dev.tepui.storage.node.admin.AdminResponse;
+import dev.tepui.storage.pool.admission.Ticket;
+import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.JsonText;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Passes requests to a node's endpoints, as its HTTP servers do. */
+final class SimulatedListeners implements Listeners {
+    private final Endpoints endpoints;
+    private boolean isListening;
+
+    SimulatedListeners(Endpoints endpoints) {
+        this.endpoints = endpoints;
+    }
+
+    CompletionStage<Response> call(String operation, String json, Invocation invocation) {
+        ApiServer.Parts api = endpoints.api().api();
+        Operations.Entry entry = api.dispatcher().named(operation);
+        Caller peer = new Caller(Principal.Anonymous.INSTANCE, "pool", null, false);
+        AccessGate.AccessCheck check =
+                api.access().begin(() -> new RequestHead("POST", "/"), peer, Authentication.DYNAMODB, operation);
+        RequestMemory memory = new RequestMemory(api.budget());
+        return CompletableFuture.completedFuture(json.getBytes(StandardCharsets.UTF_8))
+                .thenCompose(body -> {
+                    Call call = api.dispatcher().read(check.authenticate(body), entry, body, memory);
+                    RequestAdmission admission = api.dispatcher().requireAdmission(call, RequestOrigin.REMOTE);
+                    call.setInvocation(api.dispatcher().deduplicatesRetries() ? invocation : null);
+                    return check.permit(call, entry)
+                            .thenCompose(permitted -> entry.operation().handle(call))
+                            .whenComplete((response, failure) -> admission.end(failure == null, Ticket::release));
+                })
+                .thenApply(response -> respond(200, response))
+                .exceptionally(failure -> {
+                    ApiError error = Dispatcher.toError(failure, operation, "simulated");
+                    return respond(error.type().status(), out -> Dispatcher.write(out, error, operation));
+                })
+                .whenComplete((response, failure) -> memory.release());
+    }
+
+    private static Response respond(int status, Operation.ResponseBody body) {
+        JsonText out = new JsonText();
+        body.write(out);
+        return Response.of(status, out.toBytes());
+    }
+
+    CompletionStage<AdminResponse> admin(String method, String path, String json, String fenceOrNull) {
+        Endpoints.Admin admin = endpoints.admin();
+        MultiMap headers = MultiMap.caseInsensitiveMultiMap();
+        if (fenceOrNull != null) {
+            headers.add("Tepui-Fencing-Token", fenceOrNull);
+        }
+        AdminCall call = new AdminCall(
+                method, path, headers, name -> null, () -> CompletableFuture.completedFuture(Buffer.buffer(json)));
+        return admin.routes().respond(call, admin.guard().poolId().get().isPresent());
+    }
+
+    Endpoints endpoints() {
+        return endpoints;
+    }
+
+    @Override
+    public CompletionStage<Void> openToRegions() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletionStage<Void> openToClients() {
+        isListening = true;
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public boolean isListening() {
+        return isListening;
+    }
+
+    @Override
+    public long rejected() {
+        return 0;
+    }
+
+    @Override
+    public CompletionStage<String> restartRequired() {
+        return new CompletableFuture<>();
+    }
+
+    @Override
+    public void windDown() {
+        // Simulated clients keep no connections.
+    }
+
+    @Override
+    public CompletionStage<Void> drain() {
+        isListening = false;
+        return endpoints.scheduler().after(100);
+    }
+
+    @Override
+    public void closeToRegions() {
+        // Other regions use the port of the clients.
+    }
+
+    @Override
+    public void close() {
+        isListening = false;
+    }
+}

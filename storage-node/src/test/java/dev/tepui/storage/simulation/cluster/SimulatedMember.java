@@ -1,0 +1,179 @@
+package dev.tepui.storage.simulation.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tepui.storage.group.store.memory.MemoryStore;
+import dev.tepui.storage.node.Configuration;
+import dev.tepui.storage.node.Node;
+import dev.tepui.storage.node.NodeExtension;
+import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.simulation.kernel.SimulatedProcess;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** A pod with its volume and its clock. It runs the same {@link Node} as production, with the default settings. */
+public final class SimulatedMember {
+    private static final long VOLUME_BYTES = 100L << 30;
+    private static final int CLOCK_ERROR_MAX_MILLIS = 20;
+
+    private final World world;
+    private final SimulatedPool pool;
+    private final String zone;
+    private final String host;
+    private MemoryStore store = new MemoryStore();
+    private long clockAheadMillis;
+    private int volumes;
+    private boolean isVolumeFull;
+    private SimulatedProcess process;
+    private SimulatedAdapters adapters;
+    private Node node;
+
+    SimulatedMember(World world, SimulatedPool pool, String zone, String host) {
+        this.world = world;
+        this.pool = pool;
+        this.zone = zone;
+        this.host = host;
+        clockAheadMillis = world.loop.random().nextInt(-CLOCK_ERROR_MAX_MILLIS, CLOCK_ERROR_MAX_MILLIS);
+    }
+
+    /** Starts a process, unless one is running or the member has left its pool. */
+    public void start() {
+        if (isAlive() || !pool.members().contains(this)) {
+            return;
+        }
+        Configuration configuration = Configuration.from(Map.of(
+                "TEPUI_REGION", pool.region(),
+                "TEPUI_NODE", host,
+                "TEPUI_ZONE", zone,
+                "TEPUI_HOST", host,
+                "TEPUI_MEMBERS", pool.memberList(),
+                "TEPUI_GROUPS", Integer.toString(pool.initialGroups()),
+                "TEPUI_DATA_DIR", directory().toString()));
+        process = new SimulatedProcess(world.loop, host, () -> clockAheadMillis);
+        adapters = new SimulatedAdapters(world, this, process);
+        node = null;
+        process.spawn("main", () -> {
+            world.loop.note("starts");
+            node = new Node(configuration, NodeExtension.NONE, adapters);
+            node.start();
+            node.serving().toCompletableFuture().join();
+        });
+    }
+
+    /** Ends the process as a power failure does, which loses what the store has not flushed. */
+    public void crash() {
+        if (isAlive()) {
+            adapters.kill();
+            store = store.crashed();
+        }
+    }
+
+    /** Stops the process as Kubernetes does, which kills it after a grace period. Blocks. */
+    public void stop(long graceMillis) {
+        SimulatedProcess stopping = process;
+        if (isAlive() && node != null) {
+            CompletableFuture<Void> closed = stopping.spawn("stop", node::close);
+            node = null;
+            closed.acceptEither(world.loop.main().after(graceMillis), ended -> {})
+                    .thenCompose(ended -> world.loop.main().after(0))
+                    .join();
+        }
+        if (process == stopping) {
+            crash();
+        }
+    }
+
+    /** Crashes the member and gives it an empty volume. */
+    public void loseVolume() {
+        crash();
+        store = new MemoryStore();
+        pool.groups().eraseDisk(address());
+        volumes++;
+    }
+
+    public void shiftClock(long millis) {
+        clockAheadMillis += millis;
+    }
+
+    public void fillVolume(boolean isFull) {
+        isVolumeFull = isFull;
+    }
+
+    /** Calls the admin API from the test's process. Blocks. */
+    public Response admin(String method, String path, String json) {
+        return admin(method, path, json, null);
+    }
+
+    Response admin(String method, String path, String json, String fenceOrNull) {
+        SimulatedListeners ports = ports();
+        return world.links
+                .call(
+                        world.loop.main(),
+                        ports == null ? null : process,
+                        Client.TIMEOUT_MILLIS,
+                        () -> ports.admin(method, path, json, fenceOrNull))
+                .handle((response, failure) -> failure != null
+                        ? Response.of(failure)
+                        : response.contentType().contains("json")
+                                ? Response.of(response.status(), response.body())
+                                : new Response(
+                                        response.status(),
+                                        TextNode.valueOf(new String(response.body(), StandardCharsets.UTF_8)),
+                                        false))
+                .join();
+    }
+
+    /** Returns the member's status; without fields if it does not respond. Blocks. */
+    public JsonNode status() {
+        return admin("GET", "/v1/status", "").body();
+    }
+
+    public boolean isReady() {
+        return status().path("ready").asBoolean();
+    }
+
+    public boolean isAlive() {
+        return process != null && process.isAlive();
+    }
+
+    /** Returns null unless the admin port is open. */
+    SimulatedListeners ports() {
+        return isAlive() ? adapters.ports() : null;
+    }
+
+    ResourcePressure.Volume volume() {
+        return new ResourcePressure.Volume(
+                () -> VOLUME_BYTES, () -> isVolumeFull ? 0 : VOLUME_BYTES / 2, Disk.AUTOMATIC_RESERVE);
+    }
+
+    private Path directory() {
+        return world.directory.resolve(host + "-" + volumes);
+    }
+
+    String address() {
+        return host + ":8010";
+    }
+
+    String zone() {
+        return zone;
+    }
+
+    public SimulatedPool pool() {
+        return pool;
+    }
+
+    public SimulatedProcess process() {
+        return process;
+    }
+
+    public MemoryStore store() {
+        return store;
+    }
+
+    public String host() {
+        return host;
+    }
+}

@@ -1,0 +1,120 @@
+package dev.tepui.storage.simulation.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.simulation.kernel.Links;
+import dev.tepui.storage.simulation.kernel.SimulatedProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The replication groups of one pool, and the logs on its members' disks. */
+public final class SimulatedGroups {
+    final Links links;
+    final Map<String, SimulatedConsensus> members = new TreeMap<>();
+
+    private final Path directory;
+    private final Map<Integer, GroupHistory> histories = new TreeMap<>();
+    private final Map<String, Map<Integer, ReplicaLog>> disks = new TreeMap<>();
+    private int directories;
+    private int identities = Members.INITIAL;
+
+    /** Snapshots are written below {@code directory}. */
+    public SimulatedGroups(Links links, Path directory) {
+        this.links = links;
+        this.directory = directory;
+    }
+
+    /** Opens the engine of a member with the logs that its earlier processes have left. */
+    public Consensus open(SimulatedProcess process, String address) {
+        members.put(
+                address,
+                new SimulatedConsensus(
+                        this, process, address, disks.computeIfAbsent(address, empty -> new TreeMap<>())));
+        return members.get(address);
+    }
+
+    /** Deletes the logs of a member that is not running. */
+    public void eraseDisk(String address) {
+        disks.remove(address);
+    }
+
+    /**
+     * Checks that the running replicas of each group have the same state, byte for byte.
+     *
+     * @return false if they cannot be compared now, because they have applied different entries
+     */
+    public boolean checkReplicas(int group) {
+        GroupHistory history = history(group);
+        Members current = history.membersAt(history.committed);
+        List<SimulatedReplica> replicas = history.running.values().stream()
+                .filter(replica -> current.hasVoter(replica.address, replica.log.identity)
+                        || current.learners().contains(replica.address))
+                .filter(replica -> replica.process.isAlive())
+                .toList();
+        if (replicas.stream()
+                        .map(replica -> replica.machine.applied())
+                        .distinct()
+                        .count()
+                != 1) {
+            return false;
+        }
+        Map<Path, String> first = export(replicas.getFirst());
+        for (SimulatedReplica replica : replicas) {
+            assertThat(export(replica))
+                    .as(
+                            "the replicas of %s on %s and %s",
+                            Replica.nameOf(group), replica.address, replicas.getFirst().address)
+                    .isEqualTo(first);
+        }
+        return true;
+    }
+
+    private Map<Path, String> export(SimulatedReplica replica) {
+        Path exported = newDirectory();
+        replica.machine.exportTo(exported);
+        Map<Path, String> contents = new TreeMap<>();
+        try (Stream<Path> files = Files.list(exported)) {
+            for (Path file : files.toList()) {
+                contents.put(file.getFileName(), HexFormat.of().formatHex(Files.readAllBytes(file)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return contents;
+    }
+
+    /** Returns the numbers of all groups, including the catalogue. */
+    public List<Integer> numbers() {
+        return List.copyOf(histories.keySet());
+    }
+
+    GroupHistory history(int group) {
+        return histories.get(group);
+    }
+
+    /** Returns the history of a group, which begins after {@code start} if this is its first replica. */
+    GroupHistory create(int group, long start, Members initial) {
+        return histories.computeIfAbsent(group, absent -> new GroupHistory(start, initial));
+    }
+
+    int newIdentity() {
+        return ++identities;
+    }
+
+    Path newDirectory() {
+        try {
+            return Files.createDirectories(directory.resolve("snapshot-" + directories++));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

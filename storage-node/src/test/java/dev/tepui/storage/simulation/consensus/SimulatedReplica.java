@@ -1,0 +1,281 @@
+package dev.tepui.storage.simulation.consensus;
+
+import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.NotLeaderException;
+import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.simulation.kernel.SimulatedProcess;
+import dev.tepui.storage.simulation.kernel.Situation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+
+/** A replica that follows its group's history. While it leads, a {@link LeaderTerm} does the leader's work. */
+final class SimulatedReplica implements Replica {
+    static final int ELECTION_MILLIS = 1_000;
+
+    private static final int TICK_MILLIS = 200;
+    private static final int APPLY_MAX_MICROS = 1_000;
+    private static final double PURGES_PER_TICK = 0.01;
+
+    final SimulatedProcess process;
+    final String address;
+    final ReplicaLog log;
+    final StateMachine machine;
+    final GroupHistory history;
+    final SimulatedGroups groups;
+
+    private final int group;
+    private LeaderTerm leading;
+    private String leader;
+    private long term;
+    private long contactMillis = Long.MIN_VALUE;
+    private long electionMillis;
+    private long committed;
+    private long applied;
+    private boolean isStopped;
+
+    SimulatedReplica(SimulatedConsensus member, Consensus.GroupSpec spec, ReplicaLog log) {
+        process = member.process;
+        address = member.address;
+        groups = member.groups;
+        group = spec.group();
+        machine = spec.stateMachine();
+        history = groups.history(group);
+        this.log = log;
+        applied = log.purged;
+        committed = applied;
+        if (machine.applied().index() < log.purged) {
+            throw new AssertionError("the store has lost flushed entries of " + Replica.nameOf(group));
+        }
+        if (machine.applied().index() < Math.min(log.last, history.committed)) {
+            process.loop().reach(Situation.UNFLUSHED_ENTRIES_REPLAYED);
+        }
+        history.running.put(address, this);
+        postponeElection();
+        process.schedule(this::tick, process.random().nextInt(TICK_MILLIS));
+    }
+
+    private void postponeElection() {
+        electionMillis =
+                process.nowMillis() + ELECTION_MILLIS + process.random().nextInt(ELECTION_MILLIS);
+    }
+
+    private void tick() {
+        if (isStopped) {
+            return;
+        }
+        process.schedule(this::tick, TICK_MILLIS);
+        if (leading != null) {
+            leading.tick();
+        } else if (process.nowMillis() >= electionMillis) {
+            leader = null;
+            postponeElection();
+            if (history.wouldElect(this, groups.links)) {
+                beginToLead();
+            }
+        }
+        if (process.loop().chance(PURGES_PER_TICK)) {
+            log.purged = Math.max(log.purged, machine.flush().index());
+        }
+    }
+
+    boolean hasRecentLeader() {
+        return leading != null || contactMillis > process.nowMillis() - ELECTION_MILLIS;
+    }
+
+    void beginToLead() {
+        stepDown();
+        term = history.beginTerm(this);
+        leader = address;
+        process.loop().note("leads " + Replica.nameOf(group) + " in term " + term);
+        leading = new LeaderTerm(this, term);
+    }
+
+    void stepDown() {
+        LeaderTerm ended = leading;
+        if (ended != null) {
+            leading = null;
+            leader = null;
+            postponeElection();
+            ended.end();
+        }
+    }
+
+    /** Returns false if this replica ignores a message that a leader has sent in a term. */
+    boolean follow(String sender, long senderTerm) {
+        if (isStopped || senderTerm != history.term) {
+            return false;
+        }
+        stepDown();
+        leader = sender;
+        term = senderTerm;
+        contactMillis = process.nowMillis();
+        postponeElection();
+        return true;
+    }
+
+    /** Appends the entries up to {@code upTo}. Returns false if the replica needs a snapshot instead. */
+    boolean receive(long leaderPurged, long upTo, long leaderCommitted) {
+        if (log.last < leaderPurged || log.last == 0 && machine.applied().index() == 0 && !machine.canBeReplayed()) {
+            return false;
+        }
+        if (upTo >= log.last) {
+            List<byte[]> commands = LongStream.rangeClosed(log.last + 1, upTo)
+                    .mapToObj(index -> history.at(index).command())
+                    .toList();
+            machine.arrived(new StateMachine.Arrival(term, log.last, commands, leaderCommitted));
+            log.last = upTo;
+        }
+        commit(leaderCommitted);
+        return true;
+    }
+
+    void importSnapshot(Path directory, long index) {
+        if (index > log.last) {
+            if (machine.applied().index() < index) {
+                machine.importFrom(directory);
+                process.loop().note("imported a snapshot of " + Replica.nameOf(group) + " at index " + index);
+                process.loop().reach(Situation.SNAPSHOT_IMPORTED);
+            }
+            log.purged = machine.flush().index();
+            log.last = index;
+            applied = index;
+            committed = index;
+        }
+    }
+
+    void commit(long index) {
+        if (index > committed) {
+            committed = index;
+            process.execute(this::apply, process.random().nextInt(APPLY_MAX_MICROS));
+        }
+    }
+
+    private void apply() {
+        if (isStopped || applied >= committed) {
+            return;
+        }
+        List<StateMachine.Entry> entries = LongStream.rangeClosed(applied + 1, committed)
+                .mapToObj(index -> new StateMachine.Entry(
+                        index, history.at(index).term(), history.at(index).command()))
+                .filter(entry -> entry.command().length > 0)
+                .toList();
+        applied = committed;
+        List<byte[]> replies = entries.isEmpty() ? List.of() : machine.apply(entries);
+        if (leading != null) {
+            leading.onApplied(entries, replies, applied);
+        }
+    }
+
+    void stop() {
+        isStopped = true;
+        history.running.remove(address);
+        stepDown();
+        leader = null;
+    }
+
+    private <T> CompletionStage<T> asLeader(Function<LeaderTerm, CompletionStage<T>> call) {
+        return isLeader()
+                ? leading.confirm().thenCompose(call)
+                : CompletableFuture.failedFuture(new NotLeaderException(group));
+    }
+
+    @Override
+    public Status status() {
+        Members members = history.membersKnownTo(log);
+        String role = leading != null ? "LEADER" : members.learners().contains(address) ? "LEARNER" : "FOLLOWER";
+        return new Status(
+                group,
+                role,
+                leader,
+                term,
+                applied,
+                committed,
+                List.copyOf(members.voters().keySet()));
+    }
+
+    @Override
+    public int group() {
+        return group;
+    }
+
+    @Override
+    public CompletionStage<Outcome> propose(byte[] command) {
+        return isLeader()
+                ? leading.propose(command)
+                : CompletableFuture.completedFuture(new Rejected("not the leader"));
+    }
+
+    @Override
+    public CompletionStage<Void> readBarrier() {
+        return asLeader(confirmed -> CompletableFuture.completedFuture(null));
+    }
+
+    @Override
+    public boolean isLeaderWithAllVoters() {
+        return isLeader() && leading.reachesAllVoters();
+    }
+
+    @Override
+    public Optional<String> leader() {
+        return Optional.ofNullable(leader);
+    }
+
+    @Override
+    public long applyingNanos() {
+        return 0;
+    }
+
+    @Override
+    public boolean isLeader() {
+        return leading != null && leading.isEstablished();
+    }
+
+    @Override
+    public List<String> learners() {
+        return history.membersKnownTo(log).learners();
+    }
+
+    @Override
+    public CompletionStage<Void> setLearners(List<String> addresses) {
+        return asLeader(confirmed -> confirmed.change(members ->
+                new Members(members.voters(), addresses.stream().sorted().toList())));
+    }
+
+    @Override
+    public CompletionStage<Void> transferLeadership(String target) {
+        return asLeader(confirmed -> confirmed.transfer(target));
+    }
+
+    @Override
+    public CompletionStage<Set<String>> voters() {
+        return asLeader(LeaderTerm::settledMembers)
+                .thenApply(members -> members.voters().keySet());
+    }
+
+    @Override
+    public CompletionStage<List<String>> identities() {
+        return asLeader(LeaderTerm::settledMembers).thenApply(Members::identities);
+    }
+
+    @Override
+    public void campaign() {
+        electionMillis = leader == null ? process.nowMillis() : electionMillis;
+    }
+
+    @Override
+    public CompletionStage<Void> removeMember(String voter) {
+        return asLeader(confirmed -> confirmed.change(members -> members.with(voter, null)));
+    }
+
+    @Override
+    public CompletionStage<Void> addMember(String voter) {
+        return asLeader(confirmed -> confirmed.add(voter));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.tepui.storage.simulation.kernel;
+
+import dev.tepui.storage.group.consensus.Messenger;
+import dev.tepui.storage.task.OperationalException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The network between simulated processes. It delays, reorders and loses messages. Like TCP, it does not duplicate
+ * them; requests are duplicated by senders that retry after a lost response.
+ */
+public final class Links {
+    private static final int DELAY_MIN_MICROS = 100;
+    private static final int DELAY_MAX_MICROS = 1_500;
+    private static final int LATE_MAX_MICROS = 6_000_000;
+
+    /** One direction between two hosts. */
+    public record Link(String from, String to) {}
+
+    private final EventLoop loop;
+    private final List<Link> blocked = new ArrayList<>();
+    private double lateShare;
+    private double lostShare;
+
+    public Links(EventLoop loop) {
+        this.loop = loop;
+    }
+
+    /** Loses all messages on a link until a matching {@link #unblock}. */
+    public void block(Link link) {
+        blocked.add(link);
+    }
+
+    public void unblock(Link link) {
+        blocked.remove(link);
+    }
+
+    /** Sets the shares of all messages that arrive seconds late, and that are lost. */
+    public void degrade(double late, double lost) {
+        lateShare = late;
+        lostShare = lost;
+    }
+
+    /** Whether two processes can exchange messages now. */
+    public boolean connects(SimulatedProcess one, SimulatedProcess other) {
+        return one.isRunning() && other.isRunning() && isOpen(one, other) && isOpen(other, one);
+    }
+
+    private boolean isOpen(SimulatedProcess from, SimulatedProcess to) {
+        return blocked.isEmpty() || !blocked.contains(new Link(from.name(), to.name()));
+    }
+
+    /** Runs {@code arrival} in the receiving process, unless the message is lost. */
+    public void send(SimulatedProcess from, SimulatedProcess to, Runnable arrival) {
+        if (isOpen(from, to) && !loop.chance(lostShare)) {
+            int most = loop.chance(lateShare) ? LATE_MAX_MICROS : DELAY_MAX_MICROS;
+            to.execute(arrival, loop.random().nextInt(DELAY_MIN_MICROS, most));
+        }
+    }
+
+    /**
+     * Runs {@code handler} in the receiving process, and completes with its result in the sending one. Fails with
+     * {@link Messenger.NotSentException} if there is no connection, and otherwise with an operational exception.
+     */
+    public <T> CompletableFuture<T> call(
+            SimulatedProcess from,
+            SimulatedProcess toOrNull,
+            long timeoutMillis,
+            Supplier<CompletionStage<T>> handler) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        if (toOrNull == null || !toOrNull.isAlive() || !isOpen(from, toOrNull) && loop.chance(0.5)) {
+            from.schedule(() -> response.completeExceptionally(new Messenger.NotSentException("no connection")), 1);
+            return response;
+        }
+        from.schedule(
+                () -> {
+                    if (!response.isDone()) {
+                        response.completeExceptionally(new OperationalException("timed out"));
+                    }
+                },
+                timeoutMillis);
+        send(
+                from,
+                toOrNull,
+                () -> handler.get()
+                        .whenComplete((result, failure) -> send(toOrNull, from, () -> {
+                            if (failure == null) {
+                                response.complete(result);
+                            } else {
+                                response.completeExceptionally(
+                                        new OperationalException("the peer has failed: " + failure));
+                            }
+                        })));
+        return response;
+    }
+}

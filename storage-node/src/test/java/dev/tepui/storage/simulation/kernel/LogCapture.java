@@ -1,0 +1,56 @@
+package dev.tepui.storage.simulation.kernel;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MessageFormatter;
+
+/** Diverts the log of simulated members into the trace, and ends the run at an error. Other threads log as usual. */
+final class LogCapture extends TurboFilter {
+    private static final InheritableThreadLocal<EventLoop> RUNNING = new InheritableThreadLocal<>();
+    private static final LogCapture INSTANCE = new LogCapture();
+
+    /** Captures the log of the calling thread, and of the threads that it creates meanwhile. */
+    static void during(EventLoop loop, Runnable run) {
+        ((LoggerContext) LoggerFactory.getILoggerFactory()).getTurboFilterList().addIfAbsent(INSTANCE);
+        RUNNING.set(loop);
+        try {
+            run.run();
+        } finally {
+            RUNNING.remove();
+        }
+    }
+
+    static boolean isInside(EventLoop loop) {
+        return RUNNING.get() == loop;
+    }
+
+    @Override
+    public FilterReply decide(
+            Marker marker, Logger logger, Level level, String format, Object[] arguments, Throwable thrown) {
+        EventLoop loop = RUNNING.get();
+        if (loop == null) {
+            return FilterReply.NEUTRAL;
+        }
+        if (format != null
+                && level.isGreaterOrEqual(Level.INFO)
+                && !logger.getName().equals("audit")) {
+            FormattingTuple event = MessageFormatter.arrayFormat(format, arguments);
+            loop.note(level + " " + event.getMessage());
+            if (format.startsWith("job interrupted")) {
+                loop.reach(Situation.JOB_INTERRUPTED);
+            }
+            if (level == Level.ERROR) {
+                loop.fail(new AssertionError(
+                        "a member has logged an error: " + event.getMessage(),
+                        thrown == null ? event.getThrowable() : thrown));
+            }
+        }
+        return FilterReply.DENY;
+    }
+}

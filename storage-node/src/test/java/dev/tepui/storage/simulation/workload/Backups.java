@@ -1,0 +1,61 @@
+package dev.tepui.storage.simulation.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.simulation.cluster.Response;
+import dev.tepui.storage.simulation.kernel.Situation;
+import java.util.Map;
+
+/** Backs up the shared table and restores the backup. It must have every write that was acknowledged before. */
+final class Backups implements Workload {
+    private final Scenario scenario;
+
+    Backups(Scenario scenario) {
+        this.scenario = scenario;
+    }
+
+    /** Returns the ARN of a complete backup. */
+    static String create(Scenario scenario, String table) {
+        String arn = scenario.world
+                .await(
+                        "a backup of " + table + " to begin",
+                        () -> scenario.client
+                                .persistently(
+                                        "CreateBackup",
+                                        "{'TableName': '%s', 'BackupName': '%s'}",
+                                        table,
+                                        scenario.newId("backup"))
+                                .expecting(
+                                        "TableInUseException",
+                                        "BackupInUseException",
+                                        "ContinuousBackupsUnavailableException"),
+                        Response::isSuccess)
+                .text("/BackupDetails/BackupArn");
+        scenario.world.await(
+                "the backup " + arn,
+                () -> scenario.client
+                        .persistently("DescribeBackup", "{'BackupArn': '%s'}", arn)
+                        .expecting()
+                        .text("/BackupDescription/BackupDetails/BackupStatus")
+                        .equals("AVAILABLE"));
+        return arn;
+    }
+
+    @Override
+    public void run() {
+        scenario.repeat(30_000, () -> {
+            long begin = scenario.loop.nowMicros();
+            String arn = create(scenario, Scenario.TABLE);
+            long end = scenario.loop.nowMicros();
+            String copy = scenario.newId("restored");
+            scenario.tables.change(
+                    "RestoreTableFromBackup",
+                    "{'BackupArn': '%s', 'TargetTableName': '%s'}".formatted(arn, copy),
+                    "TableAlreadyExistsException",
+                    "TableInUseException");
+            Map<String, JsonNode> items = scenario.tables.consume(copy);
+            ItemClient.KEYS.forEach(
+                    key -> scenario.history.addRead(copy, begin, end, key, Scenario.version(items, key)));
+            scenario.loop.reach(Situation.BACKUP_RESTORED);
+        });
+    }
+}

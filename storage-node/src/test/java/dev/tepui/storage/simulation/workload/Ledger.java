@@ -1,0 +1,53 @@
+package dev.tepui.storage.simulation.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tepui.storage.simulation.cluster.Response;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Adds items with unique keys to a table that has no other writer, and knows which of them it must have. */
+final class Ledger {
+    private final Scenario scenario;
+    private final String table;
+    private final SortedSet<String> acknowledged = new TreeSet<>();
+    private final SortedSet<String> unknown = new TreeSet<>();
+
+    Ledger(Scenario scenario, String table) {
+        this.scenario = scenario;
+        this.table = table;
+    }
+
+    void add() {
+        String key = scenario.newId("entry-");
+        Response response =
+                scenario.client.once("PutItem", "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}}}", table, key);
+        if (response.isUnknown()) {
+            unknown.add(key);
+        } else if (!response.isTransient()) {
+            response.expecting();
+            acknowledged.add(key);
+        }
+    }
+
+    void addSome() {
+        IntStream.range(0, scenario.loop.random().nextInt(1, 8)).forEach(each -> add());
+    }
+
+    SortedSet<String> acknowledged() {
+        return new TreeSet<>(acknowledged);
+    }
+
+    /** Expects only these acknowledged items from now on. */
+    void resetTo(Set<String> keys) {
+        acknowledged.retainAll(keys);
+    }
+
+    void check() {
+        Set<String> found = new TreeSet<>(scenario.tables.scan(table).keySet());
+        found.removeAll(unknown);
+        assertThat(found).as("the items of " + table).isEqualTo(acknowledged);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.tepui.storage.simulation.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tepui.storage.simulation.cluster.Response;
+import dev.tepui.storage.simulation.cluster.SimulatedSource;
+import dev.tepui.storage.simulation.history.Version;
+import dev.tepui.storage.simulation.kernel.Situation;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Migrates a table while its source is written, cuts over, writes the table and rolls back, again and again. */
+final class Migration implements Workload {
+    private static final String TABLE = "migrated";
+    private static final int KEYS = 40;
+
+    private final Scenario scenario;
+    private final SimulatedSource source;
+
+    Migration(Scenario scenario) {
+        this.scenario = scenario;
+        source = scenario.world.source();
+    }
+
+    @Override
+    public void run() {
+        IntStream.range(0, KEYS).forEach(each -> writeSource());
+        declare("Source");
+        scenario.repeat(5_000, () -> {
+            scenario.world.await("the migration to follow its source", () -> {
+                writeSource();
+                return phase().equals("Following");
+            });
+            IntStream.range(0, scenario.loop.random().nextInt(KEYS)).forEach(each -> writeSource());
+            SortedMap<String, String> expected = source.values();
+            switchTo("Target", "CutOver");
+            assertThat(values()).as("the table at the cutover").isEqualTo(expected);
+            Set<String> unknown = writeTable(expected);
+            switchTo("Source", "Following");
+            assertThat(source.values()).as("the source after the rollback").isEqualTo(values());
+            SortedMap<String, String> found = source.values();
+            found.keySet().removeAll(unknown);
+            expected.keySet().removeAll(unknown);
+            assertThat(found).as("the acknowledged writes after the rollback").isEqualTo(expected);
+            scenario.loop.reach(Situation.MIGRATION_ROLLED_BACK);
+        });
+    }
+
+    private String anyKey() {
+        return "k-" + scenario.loop.random().nextInt(KEYS);
+    }
+
+    private String anyValueOrNull() {
+        return scenario.loop.chance(0.8) ? scenario.newId("w") : null;
+    }
+
+    private void writeSource() {
+        source.set(anyKey(), anyValueOrNull());
+    }
+
+    /** Returns the keys of the writes with an unknown outcome. */
+    private Set<String> writeTable(Map<String, String> expected) {
+        Set<String> unknown = new HashSet<>();
+        for (int left = scenario.loop.random().nextInt(KEYS); left > 0; left--) {
+            String key = anyKey();
+            String value = anyValueOrNull();
+            Response response = value == null
+                    ? scenario.client.call("DeleteItem", "{'TableName': '%s', %s}", TABLE, ItemWrite.key(key))
+                    : scenario.client.call(
+                            "PutItem",
+                            "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'v': {'S': '%s'}}}",
+                            TABLE,
+                            key,
+                            value);
+            if (response.isSuccess()) {
+                expected.compute(key, (same, before) -> value);
+            } else if (response.isUnknown()) {
+                unknown.add(key);
+            }
+        }
+        return unknown;
+    }
+
+    private SortedMap<String, String> values() {
+        SortedMap<String, String> values = new TreeMap<>();
+        scenario.tables
+                .scan(TABLE)
+                .forEach((key, item) -> values.put(key, Version.of(item).writer()));
+        return values;
+    }
+
+    private void switchTo(String primary, String phase) {
+        declare(primary);
+        scenario.world.await("the phase " + phase, () -> phase().equals(phase));
+    }
+
+    private void declare(String primary) {
+        String declaration = """
+                {'resource': 'migrated', 'definition': {%s}, 'migration': {'reverseReplication': true, \
+                'source': {'tableName': 'source', 'region': 'us-west-2'}, 'primary': '%s'}}""".formatted(Tables.definition(TABLE), primary);
+        scenario.pool
+                .change("PUT", "/v1/tables/" + TABLE, declaration.replace('\'', '"'))
+                .expecting();
+    }
+
+    private String phase() {
+        return scenario.pool.read("/v1/tables/" + TABLE).text("/migration/phase");
+    }
+}

@@ -1,0 +1,26 @@
+package dev.tepui.storage.simulation.workload;
+
+import dev.tepui.storage.simulation.kernel.Situation;
+
+/** Adds a cell to the pool and removes it again, which moves groups in both directions. */
+final class Moves implements Workload {
+    private final Scenario scenario;
+    private boolean isGrown;
+
+    Moves(Scenario scenario) {
+        this.scenario = scenario;
+    }
+
+    @Override
+    public void run() {
+        scenario.repeat(30_000, () -> {
+            if (isGrown) {
+                scenario.pool.shrink();
+            } else {
+                scenario.pool.grow();
+            }
+            scenario.loop.reach(isGrown ? Situation.POOL_SHRUNK : Situation.POOL_GROWN);
+            isGrown = !isGrown;
+        });
+    }
+}

@@ -1,0 +1,113 @@
+package dev.tepui.storage.simulation.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.simulation.kernel.EventLoop;
+import dev.tepui.storage.simulation.kernel.Situation;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Restores the shared table to random seconds, directly or through an export and an import. */
+final class RecoveryPoints implements Workload {
+    private final Scenario scenario;
+
+    /** The restored items by epoch second. */
+    private final SortedMap<Long, Map<String, JsonNode>> restored = new TreeMap<>();
+
+    RecoveryPoints(Scenario scenario) {
+        this.scenario = scenario;
+    }
+
+    @Override
+    public void prepare() {
+        scenario.tables.change(
+                "UpdateContinuousBackups",
+                "{'TableName': '%s', 'PointInTimeRecoverySpecification': {'PointInTimeRecoveryEnabled': true}}"
+                        .formatted(Scenario.TABLE));
+    }
+
+    @Override
+    public void run() {
+        scenario.repeat(20_000, () -> {
+            long second = scenario.epochSeconds();
+            scenario.world.await(
+                    "a recovery point after " + second,
+                    () -> window().path("LatestRestorableDateTime").asLong() >= second);
+            JsonNode window = window();
+            long earliest =
+                    (long) Math.ceil(window.path("EarliestRestorableDateTime").asDouble());
+            long latest = window.path("LatestRestorableDateTime").asLong();
+            if (earliest > 0 && earliest <= latest) {
+                restore(scenario.loop
+                        .random()
+                        .nextLong(
+                                Math.max(earliest, Math.min(latest, second - 20)),
+                                Math.max(earliest, Math.min(latest, second + 60)) + 1));
+            }
+        });
+    }
+
+    private JsonNode window() {
+        return scenario.client
+                .persistently("DescribeContinuousBackups", "{'TableName': '%s'}", Scenario.TABLE)
+                .expecting()
+                .body()
+                .at("/ContinuousBackupsDescription/PointInTimeRecoveryDescription");
+    }
+
+    private void restore(long second) {
+        String copy = scenario.newId("recovered");
+        if (scenario.loop.chance(0.3)) {
+            importFrom(export(second), copy);
+        } else {
+            scenario.tables.change(
+                    "RestoreTableToPointInTime",
+                    "{'SourceTableName': '%s', 'TargetTableName': '%s', 'RestoreDateTime': %d}"
+                            .formatted(Scenario.TABLE, copy, second),
+                    "TableAlreadyExistsException",
+                    "TableInUseException");
+            scenario.loop.reach(Situation.POINT_IN_TIME_RESTORED);
+        }
+        Map<String, JsonNode> items = scenario.tables.consume(copy);
+        assertThat(restored.computeIfAbsent(second, first -> items))
+                .as("two copies of one recovery point")
+                .isEqualTo(items);
+    }
+
+    /** Returns the prefix of the data files. */
+    private String export(long second) {
+        String table = scenario.tables.describe(Scenario.TABLE).text("/Table/TableArn");
+        String arn = scenario.tables
+                .change(
+                        "ExportTableToPointInTime",
+                        "{'TableArn': '%s', 'ExportTime': %d, 'S3Bucket': 'files', 'ClientToken': '%s'}"
+                                .formatted(table, second, scenario.newId("export")))
+                .text("/ExportDescription/ExportArn");
+        return Jobs.await(scenario, "Export", arn)
+                .path("ExportManifest")
+                .asText()
+                .replace("manifest-summary.json", "data/");
+    }
+
+    private void importFrom(String prefix, String table) {
+        String request = """
+                {'S3BucketSource': {'S3Bucket': 'files', 'S3KeyPrefix': '%s'}, 'InputFormat': 'DYNAMODB_JSON', \
+                'InputCompressionType': 'GZIP', 'ClientToken': '%s', 'TableCreationParameters': {%s}}""".formatted(prefix, table, Tables.definition(table));
+        Jobs.await(
+                scenario,
+                "Import",
+                scenario.tables.change("ImportTable", request).text("/ImportTableDescription/ImportArn"));
+        scenario.loop.reach(Situation.EXPORT_IMPORTED);
+    }
+
+    @Override
+    public void check(SortedMap<String, JsonNode> items) {
+        restored.forEach((second, copy) -> {
+            long micros = 1_000 * (1_000 * second - EventLoop.START_EPOCH_MILLIS);
+            ItemClient.KEYS.forEach(key ->
+                    scenario.history.addRecoveryPoint("the recovery point", micros, key, Scenario.version(copy, key)));
+        });
+    }
+}

@@ -1,0 +1,16 @@
+package dev.tepui.storage.simulation.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.SortedMap;
+
+/** The use of one feature. Every method runs on a simulated thread, and fails the simulation by throwing. */
+public interface Workload {
+    /** Runs before the first write and the first fault. */
+    default void prepare() {}
+
+    /** Runs beside the faults and the other workloads. It ends its last round after the faults have ended. */
+    default void run() {}
+
+    /** Runs after all workloads have ended, with the final items of the shared table by key. */
+    default void check(SortedMap<String, JsonNode> items) {}
+}
