@@ -122,15 +122,7 @@ public final class PoolMember implements AutoCloseable {
                 parts.scheduler(),
                 parts.volume(),
                 vectors::areNearlyFull));
-        groups = new ProtectedGroups(
-                router,
-                resourcePressure::areDisksTooLowFor,
-                new VectorWrites(
-                        this::isVectorBackfillPaused,
-                        resourcePressure::isMemoryForVectorsLow,
-                        resourcePressure::isMemoryForVectorsLowFor,
-                        locals::catalogue,
-                        router::groupOf));
+        groups = protectedGroups();
         catchUp = new CatchUpTracker(router::barrier, locals::appliedIndex, parts.scheduler());
         locals.setCatchUpTracker(catchUp);
         Membership.Parts members = new Membership.Parts(
@@ -180,6 +172,18 @@ public final class PoolMember implements AutoCloseable {
         capacityClient.registerHandlers(messages);
         loads.registerHandlers(messages);
         hotKeys.registerHandlers(messages);
+    }
+
+    private Groups protectedGroups() {
+        return new ProtectedGroups(
+                router,
+                resourcePressure::areDisksTooLowFor,
+                new VectorWrites(
+                        this::isVectorBackfillPaused,
+                        resourcePressure::isMemoryForVectorsLow,
+                        resourcePressure::isMemoryForVectorsLowFor,
+                        locals::catalogue,
+                        router::groupOf));
     }
 
     private Tables newTables() {

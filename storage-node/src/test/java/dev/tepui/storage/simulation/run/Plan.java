@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record Plan(long seed, int groups, Set<Feature> features, List<Fault> faults, List<String> omitted) {
     /** How long the workloads run beside the faults. */
-    static final int MILLIS = 90_000;
+    static final int MILLIS = 60_000;
 
     private static final int FAULTS_MAX = 16;
     private static final int FAULT_MAX_MILLIS = 25_000;

@@ -1,5 +1,7 @@
 package dev.tepui.storage.simulation.workload;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.kernel.Situation;
@@ -32,12 +34,19 @@ final class Backups implements Workload {
                 .text("/BackupDetails/BackupArn");
         scenario.world.await(
                 "the backup " + arn,
-                () -> scenario.client
-                        .persistently("DescribeBackup", "{'BackupArn': '%s'}", arn)
-                        .expecting()
-                        .text("/BackupDescription/BackupDetails/BackupStatus")
+                () -> describe(scenario, arn)
+                        .at("/BackupDetails/BackupStatus")
+                        .asText()
                         .equals("AVAILABLE"));
         return arn;
+    }
+
+    private static JsonNode describe(Scenario scenario, String arn) {
+        return scenario.client
+                .persistently("DescribeBackup", "{'BackupArn': '%s'}", arn)
+                .expecting()
+                .body()
+                .get("BackupDescription");
     }
 
     @Override
@@ -53,6 +62,11 @@ final class Backups implements Workload {
                     "TableAlreadyExistsException",
                     "TableInUseException");
             Map<String, JsonNode> items = scenario.tables.consume(copy);
+            assertThat(describe(scenario, arn)
+                            .at("/SourceTableDetails/ItemCount")
+                            .asInt())
+                    .as("the item count of " + arn)
+                    .isEqualTo(items.size());
             ItemClient.KEYS.forEach(
                     key -> scenario.history.addRead(copy, begin, end, key, Scenario.version(items, key)));
             scenario.loop.reach(Situation.BACKUP_RESTORED);

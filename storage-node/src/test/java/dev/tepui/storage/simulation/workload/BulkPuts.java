@@ -32,7 +32,8 @@ final class BulkPuts implements Workload {
             String request = """
                     {'TableName': '%s', 'ClientToken': '%s', 'InputS3Configuration': \
                     {'S3Bucket': 'files', 'S3KeyPrefix': '%s', 'InputFormat': 'DYNAMODB_JSON'}, \
-                    'OutputS3Configuration': {'S3Bucket': 'files', 'S3KeyPrefix': 'reports', 'OutputType': ['ERROR']}}""".formatted(Scenario.TABLE, scenario.newId("token"), prefix);
+                    'OutputS3Configuration': {'S3Bucket': 'files', 'S3KeyPrefix': 'reports', 'OutputType': ['ERROR']}}\
+                    """.formatted(Scenario.TABLE, scenario.newId("token"), prefix);
             String arn = scenario.world
                     .await(
                             "the start of a bulk put",

@@ -67,7 +67,8 @@ final class Expiry implements Workload {
     private Response put(String key, int lifeSeconds) {
         return scenario.client.call(
                 "PutItem",
-                "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'v': {'S': '%s'}, 'g': {'S': 'g0'}, 'expires': {'N': '%d'}}}",
+                "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'v': {'S': '%s'}, 'g': {'S': 'g0'}, "
+                        + "'expires': {'N': '%d'}}}",
                 Scenario.TABLE,
                 key,
                 scenario.newId("w"),

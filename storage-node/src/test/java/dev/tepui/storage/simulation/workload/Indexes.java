@@ -36,7 +36,8 @@ final class Indexes implements Workload {
         update("""
                 'AttributeDefinitions': [{'AttributeName': 'g', 'AttributeType': 'S'}], \
                 'GlobalSecondaryIndexUpdates': [{'Create': {'IndexName': 'by-g', \
-                'KeySchema': [{'AttributeName': 'g', 'KeyType': 'HASH'}], 'Projection': {'ProjectionType': 'ALL'}}}]""", true);
+                'KeySchema': [{'AttributeName': 'g', 'KeyType': 'HASH'}], \
+                'Projection': {'ProjectionType': 'ALL'}}}]""", true);
         scenario.tables.awaitIndex(Scenario.TABLE);
         scenario.loop.reach(Situation.INDEX_BACKFILLED);
     }

@@ -101,7 +101,8 @@ final class Migration implements Workload {
     private void declare(String primary) {
         String declaration = """
                 {'resource': 'migrated', 'definition': {%s}, 'migration': {'reverseReplication': true, \
-                'source': {'tableName': 'source', 'region': 'us-west-2'}, 'primary': '%s'}}""".formatted(Tables.definition(TABLE), primary);
+                'source': {'tableName': 'source', 'region': 'us-west-2'}, 'primary': '%s'}}\
+                """.formatted(Tables.definition(TABLE), primary);
         scenario.pool
                 .change("PUT", "/v1/tables/" + TABLE, declaration.replace('\'', '"'))
                 .expecting();

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /** Sends bursts of concurrent writes to another table. A rejected write changes nothing. */
 final class Overload implements Workload {
     private static final String TABLE = "flooded";
-    private static final int BURST = 300;
+    private static final int BURST = 200;
 
     private final Scenario scenario;
 

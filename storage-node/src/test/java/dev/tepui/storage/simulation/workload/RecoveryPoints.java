@@ -22,10 +22,7 @@ final class RecoveryPoints implements Workload {
 
     @Override
     public void prepare() {
-        scenario.tables.change(
-                "UpdateContinuousBackups",
-                "{'TableName': '%s', 'PointInTimeRecoverySpecification': {'PointInTimeRecoveryEnabled': true}}"
-                        .formatted(Scenario.TABLE));
+        scenario.tables.enableRecovery(Scenario.TABLE);
     }
 
     @Override
@@ -39,7 +36,8 @@ final class RecoveryPoints implements Workload {
             long earliest =
                     (long) Math.ceil(window.path("EarliestRestorableDateTime").asDouble());
             long latest = window.path("LatestRestorableDateTime").asLong();
-            if (earliest > 0 && earliest <= latest) {
+            // Both are the same time until the first full copy is complete.
+            if (earliest > 0 && earliest < latest) {
                 restore(scenario.loop
                         .random()
                         .nextLong(
@@ -94,7 +92,8 @@ final class RecoveryPoints implements Workload {
     private void importFrom(String prefix, String table) {
         String request = """
                 {'S3BucketSource': {'S3Bucket': 'files', 'S3KeyPrefix': '%s'}, 'InputFormat': 'DYNAMODB_JSON', \
-                'InputCompressionType': 'GZIP', 'ClientToken': '%s', 'TableCreationParameters': {%s}}""".formatted(prefix, table, Tables.definition(table));
+                'InputCompressionType': 'GZIP', 'ClientToken': '%s', 'TableCreationParameters': {%s}}\
+                """.formatted(prefix, table, Tables.definition(table));
         Jobs.await(
                 scenario,
                 "Import",

@@ -18,6 +18,9 @@ final class Recreation implements Workload {
         Ledger ledger = new Ledger(scenario, TABLE);
         scenario.repeat(10_000, () -> {
             scenario.tables.create(TABLE);
+            if (scenario.has(Feature.RECOVERY_POINTS)) {
+                scenario.tables.enableRecovery(TABLE);
+            }
             ledger.addSome();
             ledger.check();
             scenario.tables.delete(TABLE);

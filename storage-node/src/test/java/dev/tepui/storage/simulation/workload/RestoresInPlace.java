@@ -16,6 +16,9 @@ final class RestoresInPlace implements Workload {
     @Override
     public void prepare() {
         scenario.tables.create(TABLE);
+        if (scenario.has(Feature.RECOVERY_POINTS)) {
+            scenario.tables.enableRecovery(TABLE);
+        }
     }
 
     @Override

@@ -18,10 +18,11 @@ final class Sinks implements Workload {
     @Override
     public void prepare() {
         JsonNode table = state();
-        String declaration =
-                """
+        int batchSize = scenario.loop.pick(List.of(1, 10, 100));
+        String declaration = """
                 {"resource": "table", "takes": %s, "definition": %s, \
-                "streamSinks": [{"name": "sink", "url": "http://receiver/", "batchSize": %d}]}""".formatted(table.get("id"), table.get("definition"), scenario.loop.pick(List.of(1, 10, 100)));
+                "streamSinks": [{"name": "sink", "url": "http://receiver/", "batchSize": %d}]}\
+                """.formatted(table.get("id"), table.get("definition"), batchSize);
         scenario.pool.change("PUT", "/v1/tables/" + Scenario.TABLE, declaration).expecting();
         scenario.world.await(
                 "the sink", () -> state().at("/streamSinks/0/status").asText().equals("ACTIVE"));

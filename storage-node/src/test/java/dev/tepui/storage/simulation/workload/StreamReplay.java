@@ -11,6 +11,13 @@ import java.util.SortedMap;
 
 /** Reads the stream of the shared table while it is written, parent shards first, and replays it. */
 final class StreamReplay implements Workload {
+    private static final String ENABLING = """
+            {'TableName': '%s', \
+            'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_AND_OLD_IMAGES'}}""";
+
+    private static final int EMPTY_PAGES_AT_TIP = 3;
+    private static final int EMPTY_PAGES_OF_CLOSED_SHARD = 20;
+
     private final Scenario scenario;
     private final ChangeReplay replay = new ChangeReplay("the stream");
     private final Map<String, String> positions = new HashMap<>();
@@ -24,10 +31,7 @@ final class StreamReplay implements Workload {
     @Override
     public void prepare() {
         stream = scenario.tables
-                .change(
-                        "UpdateTable",
-                        "{'TableName': '%s', 'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_AND_OLD_IMAGES'}}"
-                                .formatted(Scenario.TABLE))
+                .change("UpdateTable", ENABLING.formatted(Scenario.TABLE))
                 .text("/TableDescription/LatestStreamArn");
         scenario.world.await(
                 "the stream", () -> describe().path("StreamStatus").asText().equals("ENABLED"));
@@ -54,13 +58,14 @@ final class StreamReplay implements Workload {
                 String id = shard.get("ShardId").asText();
                 JsonNode parent = shard.get("ParentShardId");
                 if (!finished.contains(id) && (parent == null || finished.contains(parent.asText()))) {
-                    read(id, parent != null);
+                    read(id, parent != null, shard.get("SequenceNumberRange").has("EndingSequenceNumber"));
                 }
             }
         } while (finished.size() > finishedBefore);
     }
 
-    private void read(String shard, boolean isChild) {
+    /** Reads a closed shard to its end. An empty page does not prove that an open one has no more records. */
+    private void read(String shard, boolean isChild, boolean isClosed) {
         String start = positions.containsKey(shard)
                 ? "'AFTER_SEQUENCE_NUMBER', 'SequenceNumber': '" + positions.get(shard) + "'"
                 : "'TRIM_HORIZON'";
@@ -73,7 +78,8 @@ final class StreamReplay implements Workload {
                         start)
                 .expecting()
                 .text("/ShardIterator");
-        while (true) {
+        int emptyPages = 0;
+        while (emptyPages < (isClosed ? EMPTY_PAGES_OF_CLOSED_SHARD : EMPTY_PAGES_AT_TIP)) {
             Response page = scenario.client
                     .persistently("GetRecords", "{'ShardIterator': '%s', 'Limit': 50}", iterator)
                     .expecting("ExpiredIteratorException");
@@ -82,14 +88,14 @@ final class StreamReplay implements Workload {
                 positions.put(shard, record.at("/dynamodb/SequenceNumber").asText());
             }
             iterator = page.text("/NextShardIterator");
-            if (page.isSuccess() && iterator.isEmpty()) {
-                finished.add(shard);
+            if (iterator.isEmpty()) {
+                if (page.isSuccess()) {
+                    finished.add(shard);
+                }
                 return;
             }
-            if (page.body().path("Records").isEmpty()) {
-                return;
-            }
-            if (isChild) {
+            emptyPages = page.body().path("Records").isEmpty() ? emptyPages + 1 : 0;
+            if (isChild && emptyPages == 0) {
                 scenario.loop.reach(Situation.CHILD_SHARD_READ);
             }
         }

@@ -40,6 +40,13 @@ public final class Tables {
         awaitActive(table);
     }
 
+    void enableRecovery(String table) {
+        change(
+                "UpdateContinuousBackups",
+                "{'TableName': '%s', 'PointInTimeRecoverySpecification': {'PointInTimeRecoveryEnabled': true}}"
+                        .formatted(table));
+    }
+
     Response describe(String table) {
         return client.persistently("DescribeTable", "{'TableName': '%s'}", table)
                 .expecting("ResourceNotFoundException");

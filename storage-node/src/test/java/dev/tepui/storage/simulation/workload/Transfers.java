@@ -28,7 +28,7 @@ final class Transfers implements Workload {
     @Override
     public void run() {
         Random random = scenario.loop.random();
-        scenario.repeat(400, () -> {
+        scenario.repeat(1_000, () -> {
             int from = random.nextInt(ACCOUNTS);
             int to = (from + random.nextInt(1, ACCOUNTS)) % ACCOUNTS;
             int amount = random.nextInt(1, 1_000);
@@ -44,7 +44,8 @@ final class Transfers implements Workload {
     private String add(int account, int amount) {
         return """
                 {'Update': {'TableName': '%s', %s, 'UpdateExpression': 'SET v = :v ADD balance :amount', \
-                'ExpressionAttributeValues': {':v': {'S': '%s'}, ':amount': {'N': '%d'}}}}""".formatted(Scenario.TABLE, ItemWrite.key("account-" + account), scenario.newId("w"), amount);
+                'ExpressionAttributeValues': {':v': {'S': '%s'}, ':amount': {'N': '%d'}}}}\
+                """.formatted(Scenario.TABLE, ItemWrite.key("account-" + account), scenario.newId("w"), amount);
     }
 
     @Override

@@ -233,9 +233,11 @@ public final class MemoryStore implements Store {
 
         @Override
         public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
-            NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
-            if (Arrays.compareUnsigned(Objects.requireNonNull(from), Objects.requireNonNull(to)) < 0) {
-                entries.putAll(content.get(family).subMap(from, true, to, false));
+            boolean isEmpty = Arrays.compareUnsigned(Objects.requireNonNull(from), Objects.requireNonNull(to)) >= 0;
+            NavigableMap<byte[], byte[]> entries = content.get(family).subMap(from, true, isEmpty ? from : to, false);
+            // Only an open snapshot keeps writers away from its maps.
+            if (counts.isEmpty()) {
+                entries = new TreeMap<>(entries);
             }
             return new EntryCursor(
                     (ascending ? entries : entries.descendingMap()).entrySet().iterator());
