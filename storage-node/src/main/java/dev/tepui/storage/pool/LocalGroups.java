@@ -113,7 +113,13 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         }
     }
 
-    /** The dependencies. {@code nanos} is a monotonic clock. */
+    /**
+     * The dependencies.
+     *
+     * @param placements the placement, updated from the local catalogue replica
+     * @param vectorMemory the vector memory that all groups share
+     * @param nanos a monotonic clock
+     */
     record Parts(
             Store store,
             Consensus consensus,
@@ -122,13 +128,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
             VectorMemory vectorMemory,
             LongSupplier nanos) {}
 
-    /**
-     * Creates an instance with no replicas.
-     *
-     * @param placements the placement, updated from the local catalogue replica
-     * @param self this node
-     * @param vectorMemory the vector memory that all groups share
-     */
+    /** Creates an instance with no replicas. */
     LocalGroups(Parts parts) {
         this.nanos = parts.nanos();
         this.store = parts.store();

@@ -86,7 +86,7 @@ final class CrashPoints {
     Store guard(MemoryStore guarded) {
         InvocationHandler handler = (self, method, arguments) -> {
             if (method.getName().equals("flush")
-                    && Thread.currentThread().getName().equals("membership")
+                    && Thread.currentThread().getName().startsWith("membership")
                     && !PendingBootstrap.all(guarded).isEmpty()) {
                 at(Step.BEFORE_FLUSH, group);
             }

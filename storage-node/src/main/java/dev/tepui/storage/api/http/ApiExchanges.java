@@ -94,7 +94,7 @@ final class ApiExchanges implements AutoCloseable {
     void on(Context eventLoop) {
         context = eventLoop;
         releases = new TicketReleases(eventLoop.owner());
-        writers = eventLoop.owner().createSharedWorkerExecutor("response-writer", 1);
+        writers = eventLoop.owner().createSharedWorkerExecutor("response-writer", config.eventLoops());
     }
 
     /** The number of operations in flight. Thread-safe. */
