@@ -61,7 +61,19 @@ public record RebalancePlanner(int group, int to) {
         Optional<RebalancePlanner> next = cells.next();
         return next.isEmpty() && moving == 0 && placement.planned() == null
                 ? cells.relieve()
-                : next.filter(move -> moving < atOnce || placement.isMoving(move.group()));
+                : next.filter(move -> placement.isMoving(move.group())
+                        || moving < atOnce && !hasMovingRelative(placement, move.group()));
+    }
+
+    /**
+     * A member acquires a group and its descendant sequentially, and each leader adds the members in an order of its
+     * own. If both groups moved at once, two members could wait for each other's leader for ever.
+     */
+    private static boolean hasMovingRelative(Placement placement, int group) {
+        GroupLayout layout = placement.layout();
+        return placement.groupsMoving().stream()
+                .anyMatch(other -> layout.ancestry(group).contains(other)
+                        || layout.ancestry(other).contains(group));
     }
 
     /**

@@ -66,6 +66,21 @@ class RebalancePlannerTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldNotMoveAGroupAndItsChildAtOnce() {
+        Placement placement =
+                Placement.initial(ScalingPools.members(1), 2).first().with(ScalingPools.members(2), 2);
+        placement = placement.moving(1, 1).arrived(1, 1).splitting(1, 49_152);
+        placement = placement.split(new GroupLayout.Split(1, 2, 49_152, 10, 0)).with(ScalingPools.members(2), 1);
+
+        assertThat(RebalancePlanner.next(placement.moving(2, 0), GroupLoads.NONE, 2))
+                .isEmpty();
+        assertThat(RebalancePlanner.next(placement.moving(1, 0), GroupLoads.NONE, 2))
+                .isEmpty();
+        assertThat(RebalancePlanner.next(placement.moving(2, 0).arrived(2, 0), GroupLoads.NONE, 2))
+                .contains(new RebalancePlanner(1, 0));
+    }
+
     /** However and whenever the cell count changes, rebalancing ends evenly and leaves no group behind. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
