@@ -100,7 +100,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
                     ApiError.Type.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
                     "Point in time recovery is not enabled for table '" + table.name() + "'");
         }
-        return RestorableTimes.of(exchanges.backups().groups(), table, now).thenCompose(times -> {
+        return RestorableTimes.latest(exchanges.backups().groups(), table, now).thenCompose(times -> {
             window.check(times);
             Archive archive = new Archive(
                     exchanges.backups().pool().get(),

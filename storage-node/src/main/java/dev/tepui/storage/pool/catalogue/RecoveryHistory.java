@@ -28,7 +28,7 @@ public record RecoveryHistory(String name, List<Incarnation> incarnations) {
      */
     public record Incarnation(Table table, RestorableTimes times, Backup backup) {}
 
-    /** Reads the history of a name. Never blocks; fails as {@link RestorableTimes#of} does. */
+    /** Reads the history of a name. Never blocks; fails as {@link RestorableTimes#latest} does. */
     public static CompletionStage<RecoveryHistory> of(Groups groups, Catalogue catalogue, String name, long nowMillis) {
         List<Incarnation> ended = catalogue.backups().values().stream()
                 .filter(backup -> backup.type() == Backup.Type.SYSTEM
@@ -41,7 +41,7 @@ public record RecoveryHistory(String name, List<Incarnation> incarnations) {
         if (current == null || !current.continuousBackups().enabled()) {
             return CompletableFuture.completedFuture(new RecoveryHistory(name, ended));
         }
-        return RestorableTimes.of(groups, current, nowMillis)
+        return RestorableTimes.latest(groups, current, nowMillis)
                 .thenApply(times -> new RecoveryHistory(
                         name,
                         Stream.concat(Stream.of(new Incarnation(current, times, null)), ended.stream())

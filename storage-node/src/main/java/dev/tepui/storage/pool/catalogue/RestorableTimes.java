@@ -63,6 +63,16 @@ public record RestorableTimes(
      * {@link Groups} if a group does not respond.
      */
     public static CompletionStage<RestorableTimes> of(Groups groups, Table table, long nowMillis) {
+        return read(groups, table, nowMillis, false);
+    }
+
+    /** Like {@link #of(Groups, Table, long)}, but includes every recovery point that any member has reported. */
+    public static CompletionStage<RestorableTimes> latest(Groups groups, Table table, long nowMillis) {
+        return read(groups, table, nowMillis, true);
+    }
+
+    private static CompletionStage<RestorableTimes> read(
+            Groups groups, Table table, long nowMillis, boolean isConsistent) {
         String archive = table.continuousBackups().archive();
         if (archive == null) {
             return CompletableFuture.completedFuture(NONE);
@@ -77,7 +87,7 @@ public record RestorableTimes(
                 RecoveryEpoch.of(groups.appliedIndex(Replica.CATALOGUE)) > 0));
         for (int group = 0; group < layout.count(); group++) {
             all = all.thenCombine(
-                    groups.read(group, new Read.GetArchives(table.number()), false),
+                    groups.read(group, new Read.GetArchives(table.number()), isConsistent),
                     (times, reply) ->
                             times.and(reply instanceof ReadReply.ArchivesAre known ? known.find(archive) : null));
         }

@@ -12,6 +12,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
+import dev.tepui.storage.pool.catalogue.RecoveryHistory;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -167,6 +168,23 @@ class BackupOperationsTest {
         assertThat(server.call("DescribeBackup", "{\"BackupArn\":\"" + ARN + "orders/backup/01764000000126-00000000\"}")
                         .body())
                 .contains("BackupNotFoundException");
+    }
+
+    /** A lagging replica would reject a time that another member has already reported as restorable. */
+    @Test
+    void shouldReadTheRecoveryWindowOfARestoreFromTheLeaders() {
+        ok("UpdateContinuousBackups", ENABLE);
+        int earlier = server.pool().consistencyOfReads().size();
+
+        RecoveryHistory.of(
+                        server.pool(),
+                        server.pool().current(),
+                        "orders",
+                        server.pool().nowMillis())
+                .toCompletableFuture()
+                .join();
+
+        assertThat(server.pool().consistencyOfReads().stream().skip(earlier)).containsOnly(true);
     }
 
     @Test
