@@ -143,7 +143,8 @@ final class ItemClient implements Workload {
         for (ItemWrite write : writes) {
             boolean isDone =
                     response.isSuccess() && !unprocessed.contains(write.access().key());
-            if (isDone || response.isUnknown() || response.followsUnknownOutcome()) {
+            // An unprocessed write may have an unknown outcome.
+            if (response.isSuccess() || response.isUnknown()) {
                 add("in a batch " + write.members(), !isDone, List.of(write.access()));
             }
         }
