@@ -29,11 +29,13 @@ final class ReplicaReconciler {
     private final ReplicaLifecycle replicas;
     private final ReplicaRejoiner rejoin;
     private final ReplicaRemover departure;
+    private final VoterRepair repair;
 
     ReplicaReconciler(
             Membership.Parts parts, MembershipClient calls, ReplicaLifecycle replicas, BooleanSupplier closed) {
         this.parts = parts;
         this.replicas = replicas;
+        this.repair = new VoterRepair(parts, calls);
         this.rejoin = new ReplicaRejoiner(
                 new ReplicaRejoiner.Steps(
                         calls,
@@ -61,6 +63,7 @@ final class ReplicaReconciler {
         boolean succeeded = resumeReplicas(serving) & replicas.bootstraps().run();
         try {
             replicas.noteConfigurations();
+            repair.poll();
             return new Outcome(succeeded, followPlacement());
         } catch (RuntimeException failure) {
             if (!serving) {
