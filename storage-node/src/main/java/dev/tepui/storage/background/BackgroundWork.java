@@ -300,6 +300,7 @@ public final class BackgroundWork implements AutoCloseable {
                         new ArchiveContext.Pace(limits.archiveMillis())),
                 new ArchiveMaintenance.Disk(
                         parts.storage().store(),
+                        parts.scratch(),
                         () -> limits.archiveBacklogBytes() > 0
                                 ? limits.archiveBacklogBytes()
                                 : pool.resourcePressure().disk().totalBytes() / BACKLOG_SHARE,

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.raft.PoolIdentity;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
@@ -110,6 +111,11 @@ final class DataFiles implements Engines {
     @Override
     public LocalVectors.Storage vectors() {
         return new LocalVectors.Storage(new VectorMemory(memory.vectorBytes()), new HnswFiles(directory.hnsw(), ring));
+    }
+
+    @Override
+    public ScratchSpace.Factory openScratch() {
+        return new ScratchDirectory(directory.scratch(), configuration.diskReserveBytes(), ring != null);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.store.Compactions;
@@ -33,6 +34,9 @@ public interface Engines extends AutoCloseable {
 
     /** Returns the memory and the files for vector indexes. */
     LocalVectors.Storage vectors();
+
+    /** Returns the temporary stores for sorting. Called once. */
+    ScratchSpace.Factory openScratch();
 
     /** Returns the files that encryption at rest covers. */
     List<EncryptedFiles> encryptedFiles();

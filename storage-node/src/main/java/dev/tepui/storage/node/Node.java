@@ -204,7 +204,7 @@ public final class Node implements AutoCloseable {
                 deliveryMetrics,
                 tableMetrics::expired,
                 objectStores,
-                new ScratchDirectory(directory.scratch(), configuration.diskReserveBytes(), encryption.isEnabled()),
+                engines.openScratch(),
                 new AttemptJournal(directory.attempts()),
                 new BackgroundWork.Storage(engines.store(), engines.compactions()),
                 archiveMetrics,

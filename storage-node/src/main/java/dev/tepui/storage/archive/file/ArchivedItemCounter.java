@@ -7,24 +7,45 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.EncodingException;
+import java.util.List;
 
-/** Counts a group's items in an archive without reading its full copy. */
-public final class ArchivedItemCounter {
-    private ArchivedItemCounter() {}
-
+/** Counts the items in an archive, usually without reading its full copies. */
+public record ArchivedItemCounter(ObjectStore store, ScratchSpace.Factory scratch) {
     /**
-     * Returns the group's item count at a point in time. Blocks.
+     * Returns the item count at a point in time. Blocks.
      *
-     * @param atBeginning the item count at the start of the group's full copy. It is returned unchanged if there are
-     *     several copies, because it is then unknown which one it refers to
+     * @param atBeginning for each group, its statistics at the start of one of its full copies. After a split, only
+     *     their sum is exact
      */
-    public static long at(ObjectStore store, Archive archive, int group, long atBeginning, long atMillis) {
-        GroupDirectory directory = new GroupDirectory(store, archive, group);
-        GroupFiles files = directory.list();
-        if (files.copies().size() != 1) {
-            return atBeginning;
+    public long at(Archive archive, List<Long> atBeginning, long atMillis) {
+        long items = 0;
+        for (int group = 0; group < atBeginning.size(); group++) {
+            GroupDirectory directory = new GroupDirectory(store, archive, group);
+            GroupFiles files = directory.list();
+            if (files.copies().size() > 1) {
+                // Two leaders have made a copy, and it is unknown which of them has reported the count.
+                return read(archive, atBeginning.size(), atMillis);
+            }
+            items += atBeginning.get(group) + (files.copies().isEmpty() ? 0 : difference(directory, files, atMillis));
         }
-        long items = atBeginning;
+        return items;
+    }
+
+    private long read(Archive archive, int groups, long atMillis) {
+        ArchiveReader reader = new ArchiveReader(store, scratch);
+        long items = 0;
+        for (int group = 0; group < groups; group++) {
+            try (ArchiveCursor<ArchivedItem> cursor = reader.items(archive, group, atMillis)) {
+                while (cursor.next() != null) {
+                    items++;
+                }
+            }
+        }
+        return items;
+    }
+
+    private static long difference(GroupDirectory directory, GroupFiles files, long atMillis) {
+        long items = 0;
         Position done = files.copies().getFirst().from();
         for (ArchiveFile.Changes some : files.changes()) {
             if (some.upTo().isAfter(done)) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.archiving;
 
+import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
@@ -29,10 +30,11 @@ public final class ArchiveMaintenance {
      * This node's disk.
      *
      * @param store the local store
+     * @param scratch temporary space for sorting
      * @param limitBytes the maximum size of the archive backlog
      * @param low whether the disk is almost full
      */
-    public record Disk(Store store, LongSupplier limitBytes, BooleanSupplier low) {}
+    public record Disk(Store store, ScratchSpace.Factory scratch, LongSupplier limitBytes, BooleanSupplier low) {}
 
     /** A task's last object store error, and whether its previous run also failed. */
     private record StoreFailure(String message, boolean isRepeated) {}
@@ -42,11 +44,11 @@ public final class ArchiveMaintenance {
     private final Map<ArchiveTask, StoreFailure> storeFailures = new ConcurrentHashMap<>();
 
     /** Creates the tasks that need an object store. */
-    static ArchiveMaintenance ofStore(ArchiveContext parts, PoolStateWriter states) {
+    static ArchiveMaintenance ofStore(ArchiveContext parts, Disk disk, PoolStateWriter states) {
         return new ArchiveMaintenance(
                 parts,
                 List.of(
-                        new BackupFinalizer(parts),
+                        new BackupFinalizer(parts, disk.scratch()),
                         new BackupDescriptionSync(parts),
                         new BackupInspector(parts),
                         states,

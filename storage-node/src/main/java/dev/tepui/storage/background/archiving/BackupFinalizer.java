@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.archiving;
 
 import dev.tepui.storage.archive.file.ArchivedItemCounter;
+import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
@@ -25,9 +26,11 @@ final class BackupFinalizer implements ArchiveTask {
     private static final long PERIOD_MILLIS = 200;
 
     private final ArchiveContext parts;
+    private final ArchivedItemCounter counter;
 
-    BackupFinalizer(ArchiveContext parts) {
+    BackupFinalizer(ArchiveContext parts, ScratchSpace.Factory scratch) {
         this.parts = parts;
+        this.counter = new ArchivedItemCounter(parts.location().store(), scratch);
     }
 
     @Override
@@ -70,7 +73,11 @@ final class BackupFinalizer implements ArchiveTask {
         if (finish != null) {
             int poolVersion = parts.catalogue().current().get().poolVersion();
             List<Position> ends = poolVersion >= PoolVersion.SAFEGUARDS ? finish.ends() : List.of();
-            long items = items(backup, groups, finish.atMillis());
+            // The count is exact, so that a user who restores the backup can verify that none is missing.
+            long items = counter.at(
+                    backup.archive().endingAt(finish.ends()),
+                    groups.stream().map(ArchiveProgress::items).toList(),
+                    finish.atMillis());
             finish(
                     layout,
                     backup,
@@ -114,20 +121,6 @@ final class BackupFinalizer implements ArchiveTask {
                         groupsOrNull.stream().mapToLong(ArchiveProgress::bytes).sum(),
                         groupsOrNull.stream().map(ArchiveProgress::copied).toList())
                 : null;
-    }
-
-    /** Counts the items exactly, so that a user who restores the backup can verify that none is missing. */
-    private long items(Backup backup, List<ArchiveProgress> groups, long atMillis) {
-        long items = 0;
-        for (int group = 0; group < groups.size(); group++) {
-            items += ArchivedItemCounter.at(
-                    parts.location().store(),
-                    backup.archive(),
-                    group,
-                    groups.get(group).items(),
-                    atMillis);
-        }
-        return items;
     }
 
     /** Writes the description to the store first, so that every available backup can be found from the store alone. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.archiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.archive.file.MemoryScratch;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.command.Command;
@@ -29,7 +30,7 @@ class ArchiveBacklogLimiterTest {
     }
 
     private ArchiveMaintenance.Disk disk() {
-        return new ArchiveMaintenance.Disk(world.groups.group(0).store(), () -> LIMIT, () -> low);
+        return new ArchiveMaintenance.Disk(world.groups.group(0).store(), MemoryScratch::new, () -> LIMIT, () -> low);
     }
 
     @Test
@@ -80,7 +81,7 @@ class ArchiveBacklogLimiterTest {
     @Test
     void shouldNotWaitForTasksThatUseTheObjectStore() {
         assertThat(limit().lane())
-                .isNotEqualTo(new BackupFinalizer(world.parts()).lane())
+                .isNotEqualTo(new BackupFinalizer(world.parts(), MemoryScratch::new).lane())
                 .isNotEqualTo(new ArchiveGarbageCollector(world.parts()).lane());
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.archive.file.ArchiveWriter;
+import dev.tepui.storage.archive.file.MemoryScratch;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.model.catalogue.Archive;
@@ -56,10 +57,35 @@ class BackupFinalizerTest {
                 .filter(name -> name.startsWith(damaged.path() + "0000/changes/0"))
                 .forEach(name -> world.store.put(name, new byte[] {1}));
 
-        assertThatThrownBy(new BackupFinalizer(world.parts())::run).isInstanceOf(ObjectStoreException.class);
+        assertThatThrownBy(new BackupFinalizer(world.parts(), MemoryScratch::new)::run)
+                .isInstanceOf(ObjectStoreException.class);
 
         assertThat(world.catalogue().backups().get("1").status()).isEqualTo(Backup.Status.CREATING);
         assertThat(world.catalogue().backups().get("2").status()).isEqualTo(Backup.Status.AVAILABLE);
+    }
+
+    /** After a failover, the count that a group has reported may be that of either leader's copy. */
+    @Test
+    void shouldCountTheItemsOfAGroupThatTwoLeadersHaveCopied() {
+        ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
+        Table table = world.declare("orders", false);
+        Archive archive = world.beginBackup(table, "1").archive();
+        world.store.names().forEach(world.store::delete);
+        world.settle(world.catalogue().get("orders"));
+        world.copied(table, archive.name(), 1_000, 2_000);
+        for (int group : List.of(0, 1, 1, 2)) {
+            new ArchiveWriter(world.store, archive, group)
+                    .copy(KeyCodec.of(table), Position.START, UUID.randomUUID())
+                    .finish(1_000);
+        }
+
+        new BackupFinalizer(world.parts(), MemoryScratch::new).run();
+
+        Backup backup = world.catalogue().backups().get("1");
+        assertThat(backup.status()).isEqualTo(Backup.Status.AVAILABLE);
+        assertThat(backup.items())
+                .as("the copies are empty, although each group has reported one item")
+                .isZero();
     }
 
     @Test
@@ -96,7 +122,8 @@ class BackupFinalizerTest {
     void shouldNotBlockThePoolHeartbeat() {
         ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
         ArchiveContext parts = world.parts();
-        assertThat(new BackupFinalizer(parts).lane()).isNotEqualTo(new PoolStateWriter(parts, world.urgency).lane());
+        assertThat(new BackupFinalizer(parts, MemoryScratch::new).lane())
+                .isNotEqualTo(new PoolStateWriter(parts, world.urgency).lane());
     }
 
     private static ArchiveProgress group(long firstMillis, long lastMillis) {

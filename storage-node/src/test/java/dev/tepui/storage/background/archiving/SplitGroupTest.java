@@ -3,6 +3,7 @@ package dev.tepui.storage.background.archiving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.archive.file.ArchiveWriter;
+import dev.tepui.storage.archive.file.MemoryScratch;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Job;
@@ -172,7 +173,7 @@ class SplitGroupTest {
                 lastMomentAfterARound(groups.get(group), group, archived, "backup-one");
             }
         }
-        new BackupFinalizer(world.parts()).run();
+        new BackupFinalizer(world.parts(), MemoryScratch::new).run();
 
         assertThat(world.catalogue().backups().get("one").status()).isEqualTo(Backup.Status.AVAILABLE);
         assertThat(world.catalogue().backups().get("one").items()).isEqualTo(items);

@@ -1,5 +1,7 @@
 package dev.tepui.storage.simulation.cluster;
 
+import dev.tepui.storage.archive.file.MemoryScratch;
+import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
@@ -22,6 +24,11 @@ record SimulatedEngines(Store store, Consensus consensus, ResourcePressure.Volum
     @Override
     public Compactions compactions() {
         return this;
+    }
+
+    @Override
+    public ScratchSpace.Factory openScratch() {
+        return MemoryScratch::new;
     }
 
     @Override
