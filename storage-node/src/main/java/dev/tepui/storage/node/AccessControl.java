@@ -55,10 +55,7 @@ final class AccessControl {
                     grantCacheFile,
                     scheduler.machine()::epochMillis,
                     scheduler,
-                    task -> scheduler
-                            .machine()
-                            .newWaitingThread("grant-cache", task)
-                            .start());
+                    scheduler.machine().waitingThreads("grant-cache"));
             return new GrantCache(
                     operatorOrNull == null ? AccessReviews.NONE : new OperatorReviews(operatorOrNull),
                     new PeerGrantExchange(this::others, pool.consensus().messenger()),

@@ -27,16 +27,15 @@ import dev.tepui.storage.pool.membership.RecoveryStates;
 import dev.tepui.storage.pool.membership.ReplicaStates;
 import dev.tepui.storage.pool.placement.LocalReplicas;
 import dev.tepui.storage.pool.placement.Placements;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 
 /** Holds the state machines of this node's replicas and serves reads from them. Thread-safe. */
 public final class LocalGroups implements LocalReplicas, ReplicaStates, RecoveryStates {
@@ -268,10 +267,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
 
     /** No replica serves eventually consistent reads until a later {@link #refresh} allows it. */
     void stopServing() {
-        IntStream.range(0, locals.length())
-                .mapToObj(locals::get)
-                .filter(Objects::nonNull)
-                .forEach(local -> local.serves = false);
+        openGroups().forEach(local -> local.serves = false);
     }
 
     @Override
@@ -281,11 +277,18 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
 
     /** Returns the vectors of all current local groups. */
     List<GroupVectors> vectors() {
-        return IntStream.range(0, locals.length())
-                .mapToObj(locals::get)
-                .filter(Objects::nonNull)
-                .map(local -> local.machine.vectors())
-                .toList();
+        return openGroups().stream().map(local -> local.machine.vectors()).toList();
+    }
+
+    private List<Local> openGroups() {
+        List<Local> open = new ArrayList<>();
+        for (int index = 0; index < locals.length(); index++) {
+            Local local = locals.get(index);
+            if (local != null) {
+                open.add(local);
+            }
+        }
+        return open;
     }
 
     /** Returns a sample of the hashes that a group has recently written; empty if it has no local replica. */

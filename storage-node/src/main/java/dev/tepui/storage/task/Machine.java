@@ -3,6 +3,7 @@ package dev.tepui.storage.task;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 
 /**
@@ -27,6 +28,11 @@ public interface Machine {
 
     /** Like {@link #newThread}, for a task that mostly waits for the network. An interrupt also ends such a wait. */
     Thread newWaitingThread(String name, Runnable task);
+
+    /** Returns an executor that runs each task on a {@link #newWaitingThread} of its own. */
+    default Executor waitingThreads(String name) {
+        return task -> newWaitingThread(name, task).start();
+    }
 
     /**
      * Returns an executor whose threads start on demand and exit when they are idle. It rejects a task if

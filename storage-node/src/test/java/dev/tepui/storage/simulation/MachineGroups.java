@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
 
 /** A synchronous {@link Groups} for tests, with one real state machine per group. Not thread-safe. */
 public final class MachineGroups implements Groups {
@@ -28,6 +29,7 @@ public final class MachineGroups implements Groups {
     private final LongUnaryOperator clock;
     private GroupLayout layout;
     private long reads;
+    private UnaryOperator<ReadReply> replies = reply -> reply;
     private final Map<Integer, GroupStateMachine> machines = new HashMap<>();
 
     /** Creates an empty pool whose time is the log index. */
@@ -75,6 +77,11 @@ public final class MachineGroups implements Groups {
         }
     }
 
+    /** Passes the reply to every read through a function. */
+    public void changeReplies(UnaryOperator<ReadReply> change) {
+        replies = change;
+    }
+
     /** Returns the number of reads so far. */
     public long reads() {
         return reads;
@@ -98,6 +105,7 @@ public final class MachineGroups implements Groups {
     @Override
     public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
         reads++;
-        return CompletableFuture.completedFuture(machines.get(group).respond(read));
+        return CompletableFuture.completedFuture(
+                replies.apply(machines.get(group).respond(read)));
     }
 }

@@ -370,12 +370,12 @@ final class ApiExchanges implements AutoCloseable {
             }
             call = dispatcher.read(caller, entry, bytes, body.memory());
             admission = dispatcher.requireAdmission(call, this);
-            if (dispatcher.deduplicatesRetries()) {
-                call.setInvocation(Invocation.of(
-                        request.getHeader(INVOCATION_ID),
-                        request.getHeader(SDK_REQUEST),
-                        request.getHeader(SDK_RETRY)));
-            }
+            dispatcher.identify(
+                    call,
+                    Invocation.of(
+                            request.getHeader(INVOCATION_ID),
+                            request.getHeader(SDK_REQUEST),
+                            request.getHeader(SDK_RETRY)));
             return visit.permit(call, entry)
                     .thenCompose(permitted -> entry.operation().handle(call))
                     .toCompletableFuture();

@@ -11,6 +11,7 @@ import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
@@ -25,6 +26,7 @@ public final class Call {
     private final ReadMemoryAllowance allowance;
     private final TableUsageObserver usage;
     private Invocation invocation;
+    private BooleanSupplier isDeduplicated;
     /** Null for a request that is not subject to admission. */
     private RequestAdmission admission;
     /** Null until they are needed. */
@@ -56,9 +58,17 @@ public final class Call {
     /**
      * Sets the invocation that identifies the request's retries; null if there is none. Call before the operation
      * starts.
+     *
+     * @param isDeduplicated whether the pool supports attempts. It is evaluated after the table has been looked up,
+     *     because a member that has just started may not know the pool version before that
      */
-    public void setInvocation(Invocation invocationOrNull) {
-        invocation = invocationOrNull;
+    public void setInvocation(Invocation invocationOrNull, BooleanSupplier isDeduplicated) {
+        this.invocation = invocationOrNull;
+        this.isDeduplicated = isDeduplicated;
+    }
+
+    private boolean hasAttempts() {
+        return invocation != null && isDeduplicated.getAsBoolean();
     }
 
     /**
@@ -66,9 +76,9 @@ public final class Call {
      * indistinguishable.
      */
     public Attempt attempt(ItemKey item) {
-        return invocation == null
-                ? null
-                : attempt(attemptName().putInt(item.table()).putBytes(item.key().array()));
+        return hasAttempts()
+                ? attempt(attemptName().putInt(item.table()).putBytes(item.key().array()))
+                : null;
     }
 
     /**
@@ -77,7 +87,7 @@ public final class Call {
      * @return null if attempts are indistinguishable
      */
     public Attempt attempt(String step) {
-        return invocation == null ? null : attempt(attemptName().putString(step));
+        return hasAttempts() ? attempt(attemptName().putString(step)) : null;
     }
 
     /** Makes the number of the client's attempt the fencing token of all steps that follow. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.api.request;
 
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.Invocation;
 import dev.tepui.storage.api.operation.RequestAdmission;
 import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.TableUsageObserver;
@@ -16,6 +17,7 @@ import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,13 +31,13 @@ public final class Dispatcher {
 
     private final Map<String, Operations.Entry> byTarget = new HashMap<>();
     private final Map<String, Operations.Entry> byName = new HashMap<>();
-    private final Operations operations;
+    private final BooleanSupplier deduplicatesRetries;
     private final TableUsageObserver usage;
     private final Admission admission;
 
     public Dispatcher(Operations operations, TableUsageObserver usage, Admission admission) {
         this.admission = admission;
-        this.operations = operations;
+        this.deduplicatesRetries = operations::deduplicatesRetries;
         this.usage = usage;
         for (Operations.Entry entry : operations.entries()) {
             byTarget.put(entry.target(), entry);
@@ -53,9 +55,9 @@ public final class Dispatcher {
         return byName.get(operation);
     }
 
-    /** Whether operations use the client's attempt number to deduplicate retries. */
-    public boolean deduplicatesRetries() {
-        return operations.deduplicatesRetries();
+    /** Lets the operation deduplicate the retries of a request. {@code invocationOrNull} is from its headers. */
+    public void identify(Call call, Invocation invocationOrNull) {
+        call.setInvocation(invocationOrNull, deduplicatesRetries);
     }
 
     /** Parses a request. Throws if it violates its shape. */

@@ -174,8 +174,8 @@ public final class MigrationWork implements AutoCloseable {
             if (!kept.contains(source)) {
                 context.runner()
                         .machine()
-                        .newWaitingThread("migration-close", reverseClients.remove(source)::close)
-                        .start();
+                        .waitingThreads("migration-close")
+                        .execute(reverseClients.remove(source)::close);
             }
         }
     }

@@ -209,7 +209,7 @@ final class RegionConsumer implements ChangeConsumer {
     /** Returns the position up to which all changes have arrived. */
     private Position reached(ChangeBatch batch, SendResult arrived) {
         Position reached = null;
-        long now = parts.poolMillis().get().orElse(0);
+        OptionalLong now = parts.poolMillis().get();
         for (Change change : batch.changes()) {
             if (change.concernsOtherRegions()) {
                 if (!arrived.places().contains(place(change))) {
@@ -218,8 +218,8 @@ final class RegionConsumer implements ChangeConsumer {
                     }
                     return reached;
                 }
-                if (change.cause() != Change.Cause.BACKFILL) {
-                    parts.observer().arrived(table.name(), name(), Math.max(0, now - change.atMillis()));
+                if (change.cause() != Change.Cause.BACKFILL && now.isPresent()) {
+                    parts.observer().arrived(table.name(), name(), Math.max(0, now.getAsLong() - change.atMillis()));
                 }
             }
             reached = change.position();

@@ -66,7 +66,7 @@ public final class Client {
     }
 
     private static String json(String request, Object... arguments) {
-        return request.formatted(arguments).replace('\'', '"');
+        return (arguments.length == 0 ? request : request.formatted(arguments)).replace('\'', '"');
     }
 
     private Response attempt(String operation, String json, Invocation invocationOrNull) {
@@ -83,7 +83,7 @@ public final class Client {
                                 : CompletableFuture.failedFuture(new OperationalException("the port is closed")))
                 .exceptionally(Response::of)
                 .join();
-        loop.note(operation + " to " + (member == null ? "no member" : member.host()) + " at "
+        loop.note(() -> operation + " to " + (member == null ? "no member" : member.host()) + " at "
                 + Trace.time(sentMicros).strip() + " " + json + " -> " + response);
         if (response.isUnknown()) {
             loop.reach(Situation.OUTCOME_UNKNOWN);

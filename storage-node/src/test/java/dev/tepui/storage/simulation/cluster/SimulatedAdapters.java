@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 
 /** The adapters of one process of a simulated member. */
 final class SimulatedAdapters implements Adapters, Network {
-    private static final long VECTOR_BYTES = 1 << 20;
+    private static final long VECTOR_BYTES = 64 << 20;
 
     private final World world;
     private final SimulatedMember member;

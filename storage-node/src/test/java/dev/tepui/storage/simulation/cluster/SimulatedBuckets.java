@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** An object store that can be slow and can fail. A failed write may have taken effect. */
 public final class SimulatedBuckets {
@@ -50,6 +51,13 @@ public final class SimulatedBuckets {
         };
     }
 
+    /** Returns the segments of an object's name that are plain words. */
+    private static List<String> kindOf(String name) {
+        return Stream.of(name.split("/"))
+                .filter(segment -> segment.chars().allMatch(Character::isLetter))
+                .toList();
+    }
+
     private final class Remote implements ObjectStore {
         private final ObjectStore bucket;
 
@@ -59,6 +67,7 @@ public final class SimulatedBuckets {
 
         @Override
         public void put(String name, byte[] content) {
+            loop.faultPoints().pass("put " + kindOf(name));
             disturbance.travel();
             bucket.put(name, content);
             try {
@@ -89,6 +98,7 @@ public final class SimulatedBuckets {
 
         @Override
         public void delete(String name) {
+            loop.faultPoints().pass("delete " + kindOf(name));
             disturbance.travel();
             bucket.delete(name);
             disturbance.travel();

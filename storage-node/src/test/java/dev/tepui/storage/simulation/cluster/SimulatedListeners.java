@@ -47,7 +47,7 @@ final class SimulatedListeners implements Listeners {
                 .thenCompose(body -> {
                     Call call = api.dispatcher().read(check.authenticate(body), entry, body, memory);
                     RequestAdmission admission = api.dispatcher().requireAdmission(call, RequestOrigin.REMOTE);
-                    call.setInvocation(api.dispatcher().deduplicatesRetries() ? invocation : null);
+                    api.dispatcher().identify(call, invocation);
                     return check.permit(call, entry)
                             .thenCompose(permitted -> entry.operation().handle(call))
                             .whenComplete((response, failure) -> admission.end(failure == null, Ticket::release));

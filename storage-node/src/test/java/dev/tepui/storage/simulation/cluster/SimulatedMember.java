@@ -11,13 +11,17 @@ import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A pod with its volume and its clock. It runs the same {@link Node} as production, with the default settings. */
+/** A pod with its volume and its clock. It runs the same {@link Node} as production. */
 public final class SimulatedMember {
     private static final long VOLUME_BYTES = 100L << 30;
     private static final int CLOCK_ERROR_MAX_MILLIS = 20;
+
+    /** The default termination grace period of Kubernetes. */
+    private static final long GRACE_MILLIS = 30_000;
 
     private final World world;
     private final SimulatedPool pool;
@@ -44,14 +48,17 @@ public final class SimulatedMember {
         if (isAlive() || !pool.members().contains(this)) {
             return;
         }
-        Configuration configuration = Configuration.from(Map.of(
+        Map<String, String> variables = new HashMap<>(Map.of(
                 "TEPUI_REGION", pool.region(),
                 "TEPUI_NODE", host,
                 "TEPUI_ZONE", zone,
                 "TEPUI_HOST", host,
                 "TEPUI_MEMBERS", pool.memberList(),
-                "TEPUI_GROUPS", Integer.toString(pool.initialGroups()),
+                "TEPUI_GROUPS", Integer.toString(world.setup.groups()),
+                "TEPUI_CREDENTIALS_FILE", world.receiver.credentials.toString(),
                 "TEPUI_DATA_DIR", directory().toString()));
+        variables.putAll(world.setup.variables());
+        Configuration configuration = Configuration.from(variables);
         process = new SimulatedProcess(world.loop, host, () -> clockAheadMillis);
         adapters = new SimulatedAdapters(world, this, process);
         node = null;
@@ -60,7 +67,15 @@ public final class SimulatedMember {
             node = new Node(configuration, NodeExtension.NONE, adapters);
             node.start();
             node.serving().toCompletableFuture().join();
+            startFunction();
         });
+    }
+
+    /** Connects instances of the function to this member, if it is deployed. */
+    void startFunction() {
+        if (world.receiver.isFunctionDeployed && ports() != null) {
+            world.receiver.startInstances(process, ports().endpoints().functions());
+        }
     }
 
     /** Ends the process as a power failure does, which loses what the store has not flushed. */
@@ -72,12 +87,12 @@ public final class SimulatedMember {
     }
 
     /** Stops the process as Kubernetes does, which kills it after a grace period. Blocks. */
-    public void stop(long graceMillis) {
+    public void stop() {
         SimulatedProcess stopping = process;
         if (isAlive() && node != null) {
             CompletableFuture<Void> closed = stopping.spawn("stop", node::close);
             node = null;
-            closed.acceptEither(world.loop.main().after(graceMillis), ended -> {})
+            closed.acceptEither(world.loop.main().after(GRACE_MILLIS), ended -> {})
                     .thenCompose(ended -> world.loop.main().after(0))
                     .join();
         }
@@ -153,7 +168,7 @@ public final class SimulatedMember {
         return world.directory.resolve(host + "-" + volumes);
     }
 
-    String address() {
+    public String address() {
         return host + ":8010";
     }
 

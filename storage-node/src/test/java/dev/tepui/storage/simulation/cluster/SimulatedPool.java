@@ -1,6 +1,7 @@
 package dev.tepui.storage.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.consensus.SimulatedGroups;
 import java.util.ArrayList;
@@ -16,19 +17,26 @@ public final class SimulatedPool {
 
     private final World world;
     private final String region;
-    private final int initialGroups;
     private final SimulatedGroups groups;
     private final List<SimulatedMember> members = new ArrayList<>();
 
-    SimulatedPool(World world, String region, int initialGroups) {
+    SimulatedPool(World world, String region) {
         this.world = world;
         this.region = region;
-        this.initialGroups = initialGroups;
-        groups = new SimulatedGroups(world.links, world.directory.resolve(region));
+        groups = new SimulatedGroups(world.links, world.directory.resolve(region), this::onProposal);
+    }
+
+    private void onProposal(byte[] request) {
+        world.loop
+                .faultPoints()
+                .pass(CommandCodec.decodeRequest(request).command().getClass().getSimpleName());
     }
 
     void form() {
         addCell();
+        if (world.setup.poolVersion() < PoolVersion.NEWEST) {
+            members.forEach(member -> groups.reportVersion(member.address(), world.setup.poolVersion()));
+        }
         String form = "{\"poolId\": \"" + world.loop.main().uuid() + "\"}";
         for (SimulatedMember member : members) {
             world.await(
@@ -37,20 +45,34 @@ public final class SimulatedPool {
         }
         place(1);
         awaitReady();
-        for (SimulatedMember member : members) {
+        awaitVersion(world.setup.poolVersion());
+    }
+
+    /** Waits until all members know that the pool has at least this version. */
+    public void awaitVersion(int version) {
+        for (SimulatedMember member : List.copyOf(members)) {
             world.await(
-                    "the newest pool version",
-                    () -> member.status().at("/poolVersion/current").asInt() == PoolVersion.NEWEST);
+                    "pool version " + version,
+                    () -> !members.contains(member)
+                            || member.status().at("/poolVersion/current").asInt() >= version);
         }
     }
 
-    /** Adds a cell, and waits until groups have moved there. */
+    /** Restarts the first cell's members one at a time, after which they report the newest pool version. */
+    public void upgrade() {
+        for (SimulatedMember member : List.copyOf(members.subList(0, ZONES.size()))) {
+            member.stop();
+            groups.reportVersion(member.address(), PoolVersion.NEWEST);
+            member.start();
+            awaitReady(List.of(member));
+        }
+    }
+
+    /** Adds a cell, to which groups then begin to move. */
     public void grow() {
         addCell();
         awaitReady(members.subList(0, ZONES.size()));
         place(cells());
-        awaitReady();
-        awaitSettled();
     }
 
     /** Moves all groups off the last cell, and removes it. */
@@ -112,7 +134,7 @@ public final class SimulatedPool {
 
     private Response admin(String method, String path, String json, String fenceOrNull) {
         Response response = world.loop.pick(members).admin(method, path, json, fenceOrNull);
-        world.loop.note(method + " " + path + " " + json + " -> " + response);
+        world.loop.note(() -> method + " " + path + " " + json + " -> " + response);
         return response;
     }
 
@@ -156,10 +178,6 @@ public final class SimulatedPool {
 
     private int cells() {
         return members.size() / ZONES.size();
-    }
-
-    int initialGroups() {
-        return initialGroups;
     }
 
     public List<SimulatedMember> members() {

@@ -103,6 +103,7 @@ final class SimulatedRegionLink implements RegionLink {
 
     @Override
     public CompletionStage<RegionRequest.Outcome> ask(String region, RegionRequest demand) {
+        world.loop.faultPoints().pass("ask " + demand.getClass().getSimpleName());
         return call(region, work -> work.host().handleRequest(here, demand));
     }
 

@@ -3,44 +3,96 @@ package dev.tepui.storage.simulation.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.background.sink.Post;
 import dev.tepui.storage.background.sink.Poster;
+import dev.tepui.storage.background.sink.lambda.FunctionRuntime;
+import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Links;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
-import java.util.ArrayList;
-import java.util.List;
+import dev.tepui.storage.simulation.kernel.Situation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The HTTP endpoint of all stream sinks. It records the events that it accepts. */
+/**
+ * The destinations of all stream sinks. A sink's URL is {@code http://NAME/}, and that of its dead letters is
+ * {@code http://NAME/letters}. The function belongs to the sink {@link #FUNCTION}, whose Secret has the same name.
+ */
 public final class SinkReceiver {
+    public static final String FUNCTION = "function";
+
+    private static final int INSTANCES = 2;
+    private static final int INVOCATION_MAX_MICROS = 20_000;
+
+    final Path credentials;
+    boolean isFunctionDeployed;
     private final SimulatedProcess process;
-    private final List<JsonNode> events = new ArrayList<>();
+    private final Map<String, SinkHandler> handlers = new HashMap<>();
     private double failingShare;
 
-    SinkReceiver(EventLoop loop) {
+    SinkReceiver(EventLoop loop, Path credentials) {
+        this.credentials = credentials;
         process = new SimulatedProcess(loop, "receiver", () -> 0);
+        try {
+            Files.writeString(
+                    credentials, "{\"secrets\": {\"%s\": {\"token\": \"%s\"}}}".formatted(FUNCTION, "t".repeat(32)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Sets the share of requests that get status 503. */
+    /** Sets the share of requests and invocations that fail. */
     public void degrade(double failing) {
         failingShare = failing;
     }
 
-    /** Returns the CloudEvents in the order of their arrival, with repetitions. */
-    public List<JsonNode> events() {
-        return events;
+    public SinkHandler handler(String sink) {
+        return handlers.computeIfAbsent(sink, absent -> new SinkHandler());
     }
 
     Poster connect(Links links, SimulatedProcess sender) {
-        return post -> links.call(
-                sender, process, post.timeoutMillis(), () -> CompletableFuture.completedFuture(receive(post)));
+        return post -> {
+            process.loop().faultPoints().pass("post " + post.url());
+            return links.call(
+                    sender, process, post.timeoutMillis(), () -> CompletableFuture.completedFuture(receive(post)));
+        };
     }
 
     private Poster.Response receive(Post post) {
-        if (process.loop().chance(failingShare)) {
+        URI url = URI.create(post.url());
+        SinkHandler handler = handler(url.getHost());
+        if (handler.isDown || process.loop().chance(failingShare)) {
             return new Poster.Response(503, null);
         }
         JsonNode body = Response.parse(post.body());
-        (body.isArray() ? body : List.of(body)).forEach(events::add);
-        return new Poster.Response(204, null);
+        if (body.has("Records")) {
+            byte[] response = handler.invoke(body);
+            return response == null
+                    ? new Poster.Response(500, null)
+                    : new Poster.Response(200, null, null, new Bytes(response));
+        }
+        return new Poster.Response(
+                handler.accept(body.findValues("data"), url.getPath().equals("/letters")), null);
+    }
+
+    void startInstances(SimulatedProcess member, RuntimeApiServer.Parts functions) {
+        for (int instance = 0; instance < INSTANCES; instance++) {
+            new FunctionRuntime(
+                            functions,
+                            FUNCTION,
+                            task -> member.execute(task, member.random().nextInt(INVOCATION_MAX_MICROS)),
+                            this::invoke)
+                    .start();
+        }
+    }
+
+    private byte[] invoke(byte[] event) {
+        process.loop().reach(Situation.FUNCTION_INVOKED);
+        return process.loop().chance(failingShare) ? null : handler(FUNCTION).invoke(Response.parse(event));
     }
 }

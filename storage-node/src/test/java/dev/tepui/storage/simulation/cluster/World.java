@@ -2,20 +2,28 @@ package dev.tepui.storage.simulation.cluster;
 
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Links;
+import dev.tepui.storage.simulation.kernel.Situation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Everything that exists in one simulation. */
 public final class World {
-    private static final int POLLS_MAX = 900;
+    private static final int POLLS_MAX = 400;
     private static final int POLL_MAX_MILLIS = 1_000;
 
     final EventLoop loop;
     final Path directory;
+    final Setup setup;
     final List<String> regions;
     final Links links;
     final SimulatedBuckets buckets;
@@ -24,21 +32,33 @@ public final class World {
 
     private final List<SimulatedPool> pools = new ArrayList<>();
 
-    /** The members keep their small files, such as the node record, below {@code directory}. */
-    public World(EventLoop loop, Path directory, List<String> regions) {
-        this.regions = regions;
+    private World(EventLoop loop, Path directory, Setup setup) {
+        this.setup = setup;
+        regions = setup.regionNames();
         this.loop = loop;
         this.directory = directory;
         links = new Links(loop);
         buckets = new SimulatedBuckets(loop);
-        receiver = new SinkReceiver(loop);
+        receiver = new SinkReceiver(loop, directory.resolve("credentials.json"));
         source = new SimulatedSource(loop);
     }
 
-    /** Starts a pool of one cell in each region, and blocks until they serve all features. */
-    public void formPools(int groups) {
-        regions.forEach(region -> pools.add(new SimulatedPool(this, region, groups)));
-        pools.forEach(SimulatedPool::form);
+    /**
+     * Starts the pools, and runs a test on a simulated thread once they are ready. Returns its failure. The members
+     * keep their small files, such as the node record, in a new directory below {@code parent}.
+     */
+    public static Optional<Throwable> run(EventLoop loop, Path parent, Setup setup, Consumer<World> test)
+            throws IOException {
+        World world = new World(loop, Files.createTempDirectory(parent, "simulation"), setup);
+        try {
+            return loop.run(() -> {
+                world.regions.forEach(region -> world.pools.add(new SimulatedPool(world, region)));
+                world.pools.forEach(SimulatedPool::form);
+                test.accept(world);
+            });
+        } finally {
+            world.close();
+        }
     }
 
     /** Returns the members of all pools, whether they run or not. */
@@ -63,9 +83,24 @@ public final class World {
         throw new AssertionError("timed out waiting for " + goal);
     }
 
-    /** Releases the locks on the members' directories. */
-    public void close() {
+    /** Whether a job may rightly have failed, because members have crashed twice while they ran it. */
+    public boolean hasCrashedRepeatedly() {
+        return loop.situations().getOrDefault(Situation.MEMBER_CRASHED, 0) > 1;
+    }
+
+    /** Starts instances of the function on all members, also on those that start later. */
+    public void startFunction() {
+        receiver.isFunctionDeployed = true;
+        members().forEach(SimulatedMember::startFunction);
+    }
+
+    private void close() throws IOException {
         members().forEach(SimulatedMember::crash);
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
     }
 
     public EventLoop loop() {

@@ -7,8 +7,10 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.task.OperationalException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +94,15 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
 
     @Override
     public CompletionStage<byte[]> send(String to, byte[] request, Duration timeout) {
-        return call(to, timeout, peer -> peer.handler.handle(request));
+        return call(to, timeout, peer -> peer.respond(request));
+    }
+
+    private CompletionStage<byte[]> respond(byte[] request) {
+        Integer version = groups.olderVersions.get(address);
+        return version != null && MessageKind.of(request) == MessageKind.NEWEST_VERSION
+                ? CompletableFuture.completedFuture(
+                        ByteBuffer.allocate(Integer.BYTES).putInt(version).array())
+                : handler.handle(request);
     }
 
     @Override

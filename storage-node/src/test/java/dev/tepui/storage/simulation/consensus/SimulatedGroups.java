@@ -8,12 +8,14 @@ import dev.tepui.storage.simulation.kernel.Links;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The replication groups of one pool, and the logs on its members' disks. */
@@ -21,15 +23,18 @@ public final class SimulatedGroups {
     final Links links;
     final Map<String, SimulatedConsensus> members = new TreeMap<>();
 
+    final Consumer<byte[]> proposals;
+    final Map<String, Integer> olderVersions = new HashMap<>();
     private final Path directory;
     private final Map<Integer, GroupHistory> histories = new TreeMap<>();
     private final Map<String, Map<Integer, ReplicaLog>> disks = new TreeMap<>();
     private int directories;
     private int identities = Members.INITIAL;
 
-    /** Snapshots are written below {@code directory}. */
-    public SimulatedGroups(Links links, Path directory) {
+    /** Snapshots are written below {@code directory}. {@code proposals} sees each command that a leader receives. */
+    public SimulatedGroups(Links links, Path directory, Consumer<byte[]> proposals) {
         this.links = links;
+        this.proposals = proposals;
         this.directory = directory;
     }
 
@@ -40,6 +45,40 @@ public final class SimulatedGroups {
                 new SimulatedConsensus(
                         this, process, address, disks.computeIfAbsent(address, empty -> new TreeMap<>())));
         return members.get(address);
+    }
+
+    /** Makes a member report that this is the newest pool version that it supports. */
+    public void reportVersion(String address, int poolVersion) {
+        olderVersions.put(address, poolVersion);
+    }
+
+    /** Starts an election in every group that a member leads. */
+    public void depose(String address) {
+        histories.values().stream()
+                .flatMap(history -> history.running.values().stream())
+                .filter(replica -> replica.isLedBy(address))
+                .forEach(replica -> replica.process.execute(replica::forgetLeader, 0));
+    }
+
+    /** Returns the current leader of a group. */
+    public Replica leader(int group) {
+        return history(group).running.values().stream()
+                .filter(Replica::isLeader)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Whether every group in which a member votes has a majority of other voters with their logs. */
+    public boolean survivesLossOf(String address) {
+        return histories.entrySet().stream().allMatch(group -> {
+            GroupHistory history = group.getValue();
+            return Stream.of(history.membersAt(history.committed), history.membersAt(history.last()))
+                    .filter(current -> current.voters().containsKey(address))
+                    .allMatch(current -> current.isMajority(voter -> {
+                        ReplicaLog log = disks.getOrDefault(voter, Map.of()).get(group.getKey());
+                        return !voter.equals(address) && log != null && current.hasVoter(voter, log.identity);
+                    }));
+        });
     }
 
     /** Deletes the logs of a member that is not running. */
@@ -67,7 +106,7 @@ public final class SimulatedGroups {
                 != 1) {
             return false;
         }
-        Map<Path, String> first = export(replicas.getFirst());
+        Map<Path, ByteBuffer> first = export(replicas.getFirst());
         for (SimulatedReplica replica : replicas) {
             assertThat(export(replica))
                     .as(
@@ -78,13 +117,13 @@ public final class SimulatedGroups {
         return true;
     }
 
-    private Map<Path, String> export(SimulatedReplica replica) {
+    private Map<Path, ByteBuffer> export(SimulatedReplica replica) {
         Path exported = newDirectory();
         replica.machine.exportTo(exported);
-        Map<Path, String> contents = new TreeMap<>();
+        Map<Path, ByteBuffer> contents = new TreeMap<>();
         try (Stream<Path> files = Files.list(exported)) {
             for (Path file : files.toList()) {
-                contents.put(file.getFileName(), HexFormat.of().formatHex(Files.readAllBytes(file)));
+                contents.put(file.getFileName(), ByteBuffer.wrap(Files.readAllBytes(file)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -107,6 +107,17 @@ final class SimulatedReplica implements Replica {
         }
     }
 
+    /** Acts as if the election timeout had passed without a message. */
+    void forgetLeader() {
+        stepDown();
+        contactMillis = Long.MIN_VALUE;
+        electionMillis = process.nowMillis();
+    }
+
+    boolean isLedBy(String member) {
+        return member.equals(leader);
+    }
+
     /** Returns false if this replica ignores a message that a leader has sent in a term. */
     boolean follow(String sender, long senderTerm) {
         if (isStopped || senderTerm != history.term) {
@@ -207,9 +218,11 @@ final class SimulatedReplica implements Replica {
 
     @Override
     public CompletionStage<Outcome> propose(byte[] command) {
-        return isLeader()
-                ? leading.propose(command)
-                : CompletableFuture.completedFuture(new Rejected("not the leader"));
+        if (!isLeader()) {
+            return CompletableFuture.completedFuture(new Rejected("not the leader"));
+        }
+        groups.proposals.accept(command);
+        return leading.propose(command);
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -26,15 +25,6 @@ import java.util.random.RandomGenerator;
  * after its caller has timed out, or submitted twice with the same ID. An eventually consistent read may be stale.
  */
 public final class FlakyGroups implements Groups {
-    /** Replaces a group's reply, to simulate a command that is applied during the read. */
-    public BiFunction<Integer, ReadReply, ReadReply> afterRead = (group, reply) -> reply;
-
-    /** Notified when a group has recorded new changes. */
-    public interface Listener {
-        /** Called with the group and the table number. */
-        void changed(int group, int table);
-    }
-
     private GroupLayout layout;
     private final VirtualTime time;
     private final RandomGenerator random;
@@ -44,18 +34,15 @@ public final class FlakyGroups implements Groups {
     /** A member learns of splits late, but in the order of the catalogue. */
     private final Queue<GroupLayout.Split> unreported = new ArrayDeque<>();
 
-    private Listener listener = (group, table) -> {};
-
     /** Creates empty groups. */
     public FlakyGroups(int count, VirtualTime time, RandomGenerator random, Faults faults) {
         layout = GroupLayout.of(count);
         this.time = time;
         this.random = random;
         this.faults = faults;
-        catalogue = new LoggedGroup(Shard.CATALOGUE, random, table -> {});
+        catalogue = new LoggedGroup(Shard.CATALOGUE, random);
         for (int group = 0; group < count; group++) {
-            int of = group;
-            groups.add(new LoggedGroup(Shard.of(layout, group), random, table -> listener.changed(of, table)));
+            groups.add(new LoggedGroup(Shard.of(layout, group), random));
         }
     }
 
@@ -101,7 +88,7 @@ public final class FlakyGroups implements Groups {
         if (!(parent.apply(parent.request(command, time.nowMillis())) instanceof Reply.SplitAt at)) {
             return null;
         }
-        groups.add(parent.child(Shard.of(layout, child), table -> listener.changed(child, table)));
+        groups.add(parent.child(Shard.of(layout, child)));
         return new GroupLayout.Split(group, child, firstHash, at.index(), at.atMillis());
     }
 
@@ -112,11 +99,6 @@ public final class FlakyGroups implements Groups {
 
     private Reply inCatalogue(Command command) {
         return catalogue.apply(catalogue.request(command, time.nowMillis()));
-    }
-
-    /** Sets the listener for new changes. */
-    public void listen(Listener wanted) {
-        listener = wanted;
     }
 
     /** Returns a data group or the catalogue for direct access. */
@@ -130,11 +112,6 @@ public final class FlakyGroups implements Groups {
         faults.unknown = 0.08;
         faults.doubled = 0.1;
         faults.late = 0.3;
-    }
-
-    /** From now on every request is applied once and gets its reply. */
-    public void makeCalm() {
-        faults.heal();
     }
 
     @Override
@@ -213,9 +190,8 @@ public final class FlakyGroups implements Groups {
             time.schedule(() -> reply.completeExceptionally(new UnavailableException("refused")), random.nextInt(20));
         } else {
             time.schedule(
-                    () -> reply.complete(afterRead.apply(
-                            group,
-                            late ? group(group).respondLate(read) : group(group).respond(read))),
+                    () -> reply.complete(
+                            late ? group(group).respondLate(read) : group(group).respond(read)),
                     random.nextInt(5));
         }
         return reply;

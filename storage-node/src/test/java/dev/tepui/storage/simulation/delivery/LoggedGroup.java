@@ -18,47 +18,36 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 
 /** A simulated group log with two replicas: one that has applied all of it, and one that lags. */
 public final class LoggedGroup {
-    private final Shard shard;
     private final RandomGenerator random;
-    private final IntConsumer changed;
     private final List<StateMachine.Entry> log = new ArrayList<>();
 
     /** The index of the entry before the log's first one. */
     private long begin;
 
     private final GroupStateMachine behind;
-    private MemoryStore store;
-    private GroupStateMachine leader;
+    private final MemoryStore store;
+    private final GroupStateMachine leader;
 
-    /** {@code changed} is called for each table with new changes. */
-    LoggedGroup(Shard shard, RandomGenerator random, IntConsumer changed) {
-        this(shard, random, changed, new MemoryStore());
+    LoggedGroup(Shard shard, RandomGenerator random) {
+        this(shard, random, new MemoryStore());
     }
 
-    private LoggedGroup(Shard shard, RandomGenerator random, IntConsumer changed, MemoryStore store) {
-        this.shard = shard;
+    private LoggedGroup(Shard shard, RandomGenerator random, MemoryStore store) {
         this.random = random;
-        this.changed = changed;
         this.store = store;
         this.behind = new GroupStateMachine(shard, store.crashed());
         this.begin = behind.applied().index();
-        open();
+        this.leader = new GroupStateMachine(shard, store);
     }
 
     /** Returns the group that a split of this one creates, with this group's current state. */
-    LoggedGroup child(Shard of, IntConsumer changedThere) {
+    LoggedGroup child(Shard of) {
         leader.flush();
-        return new LoggedGroup(of, random, changedThere, store.crashed());
-    }
-
-    private void open() {
-        leader = new GroupStateMachine(shard, store);
-        leader.onChanges(changed);
+        return new LoggedGroup(of, random, store.crashed());
     }
 
     /** Wraps a command in a request as a client would now. */
@@ -95,15 +84,6 @@ public final class LoggedGroup {
         behind.beginEpoch(plan);
         begin = leader.beginEpoch(plan).index();
         log.clear();
-    }
-
-    /** Discards unflushed state and replays the log from there. */
-    public void crash() {
-        store = store.crashed();
-        open();
-        for (long index = leader.applied().index(); index < last(); index++) {
-            leader.apply(List.of(after(index)));
-        }
     }
 
     /** Installs a snapshot on the lagging replica, using a new directory under {@code parent}. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Runs all processes of a simulation on the calling thread, in the order of simulated time. One seed decides all. */
 public final class EventLoop {
@@ -37,6 +38,7 @@ public final class EventLoop {
     private final Random random;
     private final Trace trace = new Trace();
     private final Map<Situation, Integer> situations = new EnumMap<>(Situation.class);
+    private final FaultPoints faultPoints = new FaultPoints(this);
     private final SimulatedProcess main;
     private SimulatedProcess current;
     private long nowMicros;
@@ -120,6 +122,11 @@ public final class EventLoop {
 
     /** Adds a line to the trace. */
     public void note(String text) {
+        note(() -> text);
+    }
+
+    /** Adds a line that is formatted only if the trace is read. */
+    public void note(Supplier<String> text) {
         trace.add(nowMicros, current.name(), text);
     }
 
@@ -159,6 +166,10 @@ public final class EventLoop {
 
     public Random random() {
         return random;
+    }
+
+    public FaultPoints faultPoints() {
+        return faultPoints;
     }
 
     public Trace trace() {

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The network between simulated processes. It delays, reorders and loses messages. Like TCP, it does not duplicate
- * them; requests are duplicated by senders that retry after a lost response.
+ * The network between simulated processes. It delays, reorders and loses messages. It also duplicates the requests of
+ * members, but not those of clients, whose writes would then rightly be applied twice.
  */
 public final class Links {
     private static final int DELAY_MIN_MICROS = 100;
@@ -24,6 +24,7 @@ public final class Links {
     private final List<Link> blocked = new ArrayList<>();
     private double lateShare;
     private double lostShare;
+    private double duplicatedShare;
 
     public Links(EventLoop loop) {
         this.loop = loop;
@@ -38,10 +39,19 @@ public final class Links {
         blocked.remove(link);
     }
 
-    /** Sets the shares of all messages that arrive seconds late, and that are lost. */
-    public void degrade(double late, double lost) {
-        lateShare = late;
-        lostShare = lost;
+    /** Sets the share of all messages that arrive seconds late. */
+    public void delay(double share) {
+        lateShare = share;
+    }
+
+    /** Sets the share of all messages that are lost. */
+    public void lose(double share) {
+        lostShare = share;
+    }
+
+    /** Sets the share of the members' requests that arrive a second time, seconds later. */
+    public void duplicate(double share) {
+        duplicatedShare = share;
     }
 
     /** Whether two processes can exchange messages now. */
@@ -82,6 +92,9 @@ public final class Links {
                     }
                 },
                 timeoutMillis);
+        if (from != loop.main() && loop.chance(duplicatedShare)) {
+            from.execute(() -> send(from, toOrNull, handler::get), loop.random().nextInt(LATE_MAX_MICROS));
+        }
         send(
                 from,
                 toOrNull,

@@ -42,6 +42,7 @@ final class LogCapture extends TurboFilter {
                 && !logger.getName().equals("audit")) {
             FormattingTuple event = MessageFormatter.arrayFormat(format, arguments);
             loop.note(level + " " + event.getMessage());
+            loop.faultPoints().pass(format);
             if (format.startsWith("job interrupted")) {
                 loop.reach(Situation.JOB_INTERRUPTED);
             }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.simulation.run;
 
+import dev.tepui.storage.simulation.kernel.FaultPoints;
 import java.util.Locale;
 
 /**
@@ -7,16 +8,20 @@ import java.util.Locale;
  *
  * @param number its name in the plan, which stays the same when other faults are left out
  * @param target selects the member or the members that it affects
+ * @param awaitsStep whether it waits for one of the {@link FaultPoints}, and then usually affects that member
  */
-record Fault(int number, Kind kind, int atMillis, int millis, int target) {
+record Fault(int number, Kind kind, int atMillis, int millis, int target, boolean awaitsStep) {
     enum Kind {
         CRASH,
+        LEADER_CHANGE,
         POWER_FAILURE_OF_ALL,
         RESTART,
         PAUSE,
         ISOLATION,
         ONE_WAY_PARTITION,
+        REGION_PARTITION,
         LATE_MESSAGES,
+        DUPLICATED_MESSAGES,
         LOST_MESSAGES,
         CLOCK_JUMP,
         FULL_VOLUME,

@@ -4,21 +4,23 @@ import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Links;
+import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.DoubleConsumer;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Causes the faults of a plan, and ends each of them again. They overlap, except where a pool need not survive that.
  */
 final class FaultInjector {
-    /** The default termination grace period of Kubernetes. */
-    private static final long GRACE_MILLIS = 30_000;
+    private static final long STEP_WAIT_MILLIS = 4_000;
+
+    /** How long the other members need to learn that a clock has been corrected. */
+    private static final long CLOCK_SAMPLES_MILLIS = 30_000;
 
     /** A client request token is valid for ten minutes, also for the requests that a suspension delays. */
     private static final int SUSPENSION_MAX_SECONDS = 120;
@@ -29,7 +31,6 @@ final class FaultInjector {
     private final World world;
     private final EventLoop loop;
     private boolean isClockWrong;
-    private boolean isVolumeLost;
 
     FaultInjector(World world) {
         this.world = world;
@@ -37,26 +38,36 @@ final class FaultInjector {
     }
 
     /** Blocks until the plan's time has passed and all faults have ended. */
-    void run(List<Fault> faults) {
+    void run(Plan plan) {
         List<CompletableFuture<Void>> running = new ArrayList<>();
         int elapsed = 0;
-        for (Fault fault : faults) {
+        for (Fault fault : plan.faults()) {
             loop.pause(fault.atMillis() - elapsed);
             elapsed = fault.atMillis();
             running.add(loop.main().spawn(fault.name(), () -> cause(fault)));
         }
-        loop.pause(Plan.MILLIS - elapsed);
+        loop.pause(plan.millis() - elapsed);
         running.forEach(CompletableFuture::join);
     }
 
     private void cause(Fault fault) {
-        List<SimulatedMember> members = world.members();
-        SimulatedMember member = members.get(fault.target() % members.size());
+        SimulatedMember member = awaitTarget(fault);
         loop.note("BEGIN " + fault + " at " + member.host());
         Runnable repair = begin(fault, member);
         loop.pause(fault.millis());
         loop.note("END " + fault.name());
         repair.run();
+    }
+
+    private SimulatedMember awaitTarget(Fault fault) {
+        SimulatedProcess stepping = fault.awaitsStep() ? loop.faultPoints().await(STEP_WAIT_MILLIS) : null;
+        // A step may be in flight, committed, or followed by the next one.
+        loop.pause(loop.pick(List.of(0, 0, 2, 5, 20)));
+        List<SimulatedMember> members = world.members();
+        return members.stream()
+                .filter(member -> member.process() == stepping && loop.chance(0.7))
+                .findFirst()
+                .orElse(members.get(fault.target() % members.size()));
     }
 
     /** Returns what ends the fault. */
@@ -65,24 +76,23 @@ final class FaultInjector {
             case CRASH -> crash(List.of(member));
             case POWER_FAILURE_OF_ALL -> crash(List.copyOf(member.pool().members()));
             case RESTART -> {
-                member.stop(GRACE_MILLIS);
+                member.stop();
                 yield member::start;
             }
             case PAUSE -> {
                 member.process().suspend();
                 yield member.process()::resume;
             }
-            case ISOLATION ->
-                block(
-                        member,
-                        other -> Stream.of(new Links.Link(member.host(), other), new Links.Link(other, member.host())));
-            case ONE_WAY_PARTITION ->
-                block(
-                        member,
-                        other -> Stream.of(new Links.Link(member.host(), other), new Links.Link(other, member.host()))
-                                .filter(link -> loop.chance(0.4)));
-            case LATE_MESSAGES -> degrade(share -> world.links().degrade(share / 10, 0));
-            case LOST_MESSAGES -> degrade(share -> world.links().degrade(0, share / 10));
+            case LEADER_CHANGE -> {
+                member.pool().groups().depose(member.address());
+                yield () -> {};
+            }
+            case ISOLATION -> partition((from, to) -> from == member || to == member);
+            case ONE_WAY_PARTITION -> partition((from, to) -> (from == member || to == member) && loop.chance(0.4));
+            case REGION_PARTITION -> partition((from, to) -> from.pool() != to.pool());
+            case LATE_MESSAGES -> degrade(share -> world.links().delay(share / 10));
+            case DUPLICATED_MESSAGES -> degrade(share -> world.links().duplicate(share / 5));
+            case LOST_MESSAGES -> degrade(share -> world.links().lose(share / 10));
             case SLOW_OBJECT_STORE -> degrade(world.buckets().disturbance()::delay);
             case FAILING_OBJECT_STORE -> degrade(world.buckets().disturbance()::fail);
             case SLOW_SOURCE -> degrade(world.source().disturbance()::delay);
@@ -101,16 +111,17 @@ final class FaultInjector {
         };
     }
 
-    private static Runnable crash(List<SimulatedMember> members) {
+    private Runnable crash(List<SimulatedMember> members) {
+        members.forEach(member -> loop.reach(Situation.MEMBER_CRASHED));
         members.forEach(SimulatedMember::crash);
         return () -> members.forEach(SimulatedMember::start);
     }
 
-    private Runnable block(SimulatedMember member, Function<String, Stream<Links.Link>> linksTo) {
+    private Runnable partition(BiPredicate<SimulatedMember, SimulatedMember> isBlocked) {
         List<Links.Link> links = world.members().stream()
-                .filter(other -> other != member)
-                .map(SimulatedMember::host)
-                .flatMap(linksTo)
+                .flatMap(from -> world.members().stream()
+                        .filter(to -> to != from && isBlocked.test(from, to))
+                        .map(to -> new Links.Link(from.host(), to.host())))
                 .toList();
         links.forEach(world.links()::block);
         return () -> links.forEach(world.links()::unblock);
@@ -132,24 +143,18 @@ final class FaultInjector {
         member.shiftClock(jump);
         return () -> {
             member.shiftClock(-jump);
-            // The other members learn of the correction with their next samples.
-            loop.pause(GRACE_MILLIS);
-            isClockWrong = false;
+            loop.main().schedule(() -> isClockWrong = false, CLOCK_SAMPLES_MILLIS);
         };
     }
 
-    /** A pool tolerates the loss of a volume once it has rebuilt the last one. */
+    /** Otherwise the pool would need a forced recovery. */
     private Runnable loseVolume(SimulatedMember member) {
-        if (isVolumeLost) {
+        if (!member.pool().groups().survivesLossOf(member.address())) {
             return () -> {};
         }
-        isVolumeLost = true;
-        member.loseVolume();
+        loop.reach(Situation.MEMBER_CRASHED);
         loop.reach(Situation.VOLUME_LOST);
-        return () -> {
-            member.start();
-            member.pool().awaitReady();
-            isVolumeLost = false;
-        };
+        member.loseVolume();
+        return member::start;
     }
 }

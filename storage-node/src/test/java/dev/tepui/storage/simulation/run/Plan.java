@@ -1,8 +1,11 @@
 package dev.tepui.storage.simulation.run;
 
+import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.workload.Feature;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -12,34 +15,48 @@ import java.util.stream.Stream;
 /**
  * What a seed decides before the run: a random subset of the features, and faults of a random subset of the kinds.
  *
+ * @param millis how long the workloads run beside the faults
  * @param omitted the names of the features and faults that have been left out to shorten the plan
  */
-record Plan(long seed, int groups, Set<Feature> features, List<Fault> faults, List<String> omitted) {
-    /** How long the workloads run beside the faults. */
-    static final int MILLIS = 60_000;
+record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault> faults, List<String> omitted) {
+    private static final List<Integer> DURATIONS_MILLIS = List.of(6_000, 6_000, 10_000, 10_000, 15_000, 30_000);
 
-    private static final int FAULTS_MAX = 16;
-    private static final int FAULT_MAX_MILLIS = 25_000;
+    /** These are cheap, and interrupt any work. */
+    private static final List<Fault.Kind> COMMON_KINDS = List.of(Fault.Kind.CRASH, Fault.Kind.LEADER_CHANGE);
 
     static Plan of(long seed) {
         SplittableRandom random = new SplittableRandom(seed).split();
-        double share = random.nextDouble(0.2, 0.9);
+        double share = random.nextDouble(0.15, 0.8);
         Set<Feature> features = EnumSet.allOf(Feature.class);
-        features.removeIf(feature -> random.nextDouble() > share);
-        List<Fault.Kind> kinds = Stream.of(Fault.Kind.values())
-                .filter(kind -> kind == Fault.Kind.CRASH || random.nextBoolean())
+        features.removeIf(feature -> random.nextDouble() > (feature.isCostly() ? share / 3 : share));
+        List<Fault.Kind> kinds = Stream.concat(
+                        COMMON_KINDS.stream().flatMap(kind -> Stream.of(kind, kind)),
+                        Stream.of(Fault.Kind.values()).filter(kind -> random.nextInt(3) == 0))
                 .toList();
-        int[] times =
-                random.ints(random.nextInt(FAULTS_MAX + 1), 0, MILLIS).sorted().toArray();
+        int millis = DURATIONS_MILLIS.get(random.nextInt(DURATIONS_MILLIS.size()));
+        int[] times = random.ints(random.nextInt(4 + millis / 1_000), 0, millis)
+                .sorted()
+                .toArray();
         List<Fault> faults = IntStream.range(0, times.length)
                 .mapToObj(number -> new Fault(
                         number,
                         kinds.get(random.nextInt(kinds.size())),
                         times[number],
-                        random.nextInt(100, random.nextBoolean() ? FAULT_MAX_MILLIS : FAULT_MAX_MILLIS / 10),
-                        random.nextInt(Integer.MAX_VALUE)))
+                        random.nextInt(50, random.nextInt(4) == 0 ? Math.min(millis, 20_000) : 2_000),
+                        random.nextInt(Integer.MAX_VALUE),
+                        random.nextInt(4) > 0))
                 .toList();
-        return new Plan(seed, random.nextInt(1, 4), features, faults, List.of());
+        return new Plan(seed, random.nextInt(1, 4), millis, features, faults, List.of());
+    }
+
+    /** An upgrade begins with the format version of a release. Half of the seeds archive every second. */
+    Setup setup() {
+        int released = seed % 3 == 0 ? PoolVersion.VECTORS : PoolVersion.INTEGRATIONS;
+        return new Setup(
+                features.contains(Feature.REGIONS) ? 2 : 1,
+                groups,
+                features.contains(Feature.UPGRADE) ? released : PoolVersion.NEWEST,
+                seed % 2 == 0 ? Map.of() : Map.of("TEPUI_ARCHIVE_SECONDS", "1"));
     }
 
     /** Returns the names of the features and faults. */
@@ -59,6 +76,7 @@ record Plan(long seed, int groups, Set<Feature> features, List<Fault> faults, Li
         return new Plan(
                 seed,
                 groups,
+                millis,
                 kept,
                 faults.stream().filter(fault -> !fault.name().equals(part)).toList(),
                 Stream.concat(omitted.stream(), Stream.of(part)).toList());
@@ -71,7 +89,7 @@ record Plan(long seed, int groups, Set<Feature> features, List<Fault> faults, Li
 
     @Override
     public String toString() {
-        return command() + "\n  " + groups + " groups, " + features
+        return command() + "\n  " + groups + " groups, " + millis / 1_000 + " s, " + features
                 + faults.stream().map(fault -> "\n  " + fault).collect(Collectors.joining());
     }
 }

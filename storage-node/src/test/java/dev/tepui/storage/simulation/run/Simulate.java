@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -15,8 +14,6 @@ public final class Simulate {
     /** After this many runs, every {@link Situation} must have been reached. */
     static final int LONG_RUN = 100;
 
-    private static final int SHOWN_LINES = 30;
-    private static final int SHOWN_CHARACTERS = 240;
     private static final Path TRACE = Path.of("target", "simulation.trace");
 
     /** Members sync their small files, which costs nothing in memory. */
@@ -74,13 +71,10 @@ public final class Simulate {
     }
 
     private static void report(Simulation simulation) throws IOException {
-        List<String> lines = simulation.trace().lines();
         Files.createDirectories(TRACE.getParent());
-        Files.write(TRACE, lines);
+        Files.write(TRACE, simulation.trace().lines());
         if (simulation.failure() != null) {
-            lines.stream()
-                    .skip(Math.max(0, lines.size() - SHOWN_LINES))
-                    .forEach(line -> System.out.println(line.substring(0, Math.min(line.length(), SHOWN_CHARACTERS))));
+            simulation.trace().lastLines().forEach(System.out::println);
             simulation.failure().printStackTrace(System.out);
         }
         System.out.println(simulation.plan());

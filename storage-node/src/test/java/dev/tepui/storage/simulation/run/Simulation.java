@@ -1,6 +1,5 @@
 package dev.tepui.storage.simulation.run;
 
-import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Situation;
@@ -8,12 +7,11 @@ import dev.tepui.storage.simulation.kernel.Trace;
 import dev.tepui.storage.simulation.workload.Feature;
 import dev.tepui.storage.simulation.workload.Scenario;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A finished run of a plan.
@@ -23,45 +21,51 @@ import java.util.stream.Stream;
  */
 record Simulation(Plan plan, Throwable failure, Trace trace, Map<Situation, Integer> situations, long digest) {
     /** Longer than any request stays in the network and in a member's retries. */
-    private static final long QUIET_MILLIS = 25_000;
+    private static final long QUIET_MILLIS = 12_000;
+
+    /** The periods after which rare tasks are due, and streams, tombstones and recovery points expire. */
+    private static final List<Duration> LEAPS = List.of(Duration.ofHours(5), Duration.ofDays(2), Duration.ofDays(40));
 
     /** Runs a plan on the calling thread, with its files in a new directory below {@code parent}. */
     static Simulation run(Plan plan, Path parent) throws IOException {
         EventLoop loop = new EventLoop(plan.seed());
-        Path directory = Files.createTempDirectory(parent, "simulation");
-        List<String> regions =
-                plan.features().contains(Feature.REGIONS) ? List.of("us-east-1", "eu-west-1") : List.of("us-east-1");
-        World world = new World(loop, directory, regions);
-        try {
-            Throwable failure = loop.run(() -> runPhases(plan, world)).orElse(null);
-            return new Simulation(plan, failure, loop.trace(), loop.situations(), loop.digest());
-        } finally {
-            world.close();
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
+        Throwable failure = World.run(loop, parent, plan.setup(), world -> runPhases(plan, world))
+                .orElse(null);
+        return new Simulation(plan, failure, loop.trace(), loop.situations(), loop.digest());
     }
 
     private static void runPhases(Plan plan, World world) {
         EventLoop loop = world.loop();
-        world.formPools(plan.groups());
-        Scenario scenario = new Scenario(world, plan.features());
+        if (loop.chance(0.5)) {
+            // Tasks that run once a minute are then due during the faults.
+            loop.leap(Duration.ofSeconds(loop.random().nextInt(45, 58)));
+        }
+        Scenario scenario = new Scenario(world, plan.features(), plan.millis());
         scenario.prepare();
+        runAndCheck(plan, world, scenario);
+        if (plan.features().contains(Feature.LEAP)) {
+            loop.note("PHASE leap");
+            loop.leap(loop.pick(LEAPS));
+            runAndCheck(plan, world, scenario);
+        }
+        if (plan.features().contains(Feature.REMOVAL)) {
+            loop.note("PHASE removal");
+            world.pools().forEach(pool -> new FinalChecks(world, pool).deleteEverything());
+            world.pools().forEach(pool -> new FinalChecks(world, pool).checkNothingIsLeft());
+        }
+    }
+
+    private static void runAndCheck(Plan plan, World world, Scenario scenario) {
+        EventLoop loop = world.loop();
         loop.note("PHASE faults");
-        scenario.runBeside(() -> new FaultInjector(world).run(plan.faults()));
+        CompletableFuture<Void> workloads = scenario.start();
+        new FaultInjector(world).run(plan);
+        CompletableFuture<Void> quiet = loop.main().after(plan.faults().isEmpty() ? 0 : QUIET_MILLIS);
+        workloads.join();
         loop.note("PHASE checks");
-        world.pools().forEach(SimulatedPool::awaitReady);
-        loop.pause(QUIET_MILLIS);
-        List<FinalChecks> checks =
-                world.pools().stream().map(pool -> new FinalChecks(world, pool)).toList();
-        checks.forEach(FinalChecks::checkHealth);
+        quiet.join();
+        world.pools().forEach(pool -> new FinalChecks(world, pool).checkHealth());
         scenario.check();
-        loop.note("PHASE removal");
-        checks.forEach(FinalChecks::deleteEverything);
-        checks.forEach(FinalChecks::checkNothingIsLeft);
     }
 
     /** Leaves out one feature or fault after another, as long as the run still fails in the same place. */

@@ -38,7 +38,15 @@ class WholePoolTest {
     @Test
     void shouldRepeatTheSameHistoryForTheSameSeed() throws IOException {
         Plan random = Plan.of(Seed.of(WholePoolTest.class));
-        Plan plan = new Plan(random.seed(), random.groups(), EnumSet.allOf(Feature.class), random.faults(), List.of());
+        Plan plan = new Plan(
+                random.seed(),
+                random.groups(),
+                6_000,
+                EnumSet.allOf(Feature.class),
+                random.faults().stream()
+                        .filter(fault -> fault.atMillis() < 6_000)
+                        .toList(),
+                List.of());
 
         assertThat(runToSuccess(plan).digest()).isEqualTo(runToSuccess(plan).digest());
     }

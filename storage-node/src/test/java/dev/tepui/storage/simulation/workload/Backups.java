@@ -51,16 +51,15 @@ final class Backups implements Workload {
 
     @Override
     public void run() {
-        scenario.repeat(30_000, () -> {
+        scenario.repeat(() -> {
             long begin = scenario.loop.nowMicros();
             String arn = create(scenario, Scenario.TABLE);
             long end = scenario.loop.nowMicros();
             String copy = scenario.newId("restored");
-            scenario.tables.change(
-                    "RestoreTableFromBackup",
-                    "{'BackupArn': '%s', 'TargetTableName': '%s'}".formatted(arn, copy),
-                    "TableAlreadyExistsException",
-                    "TableInUseException");
+            scenario.tables.restore(arn, copy);
+            if (!scenario.tables.awaitRestore(copy)) {
+                return;
+            }
             Map<String, JsonNode> items = scenario.tables.consume(copy);
             assertThat(describe(scenario, arn)
                             .at("/SourceTableDetails/ItemCount")

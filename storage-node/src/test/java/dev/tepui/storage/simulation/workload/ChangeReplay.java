@@ -37,7 +37,15 @@ final class ChangeReplay {
         }
     }
 
+    /** Applies a record of a sink with an initial snapshot, which may insert an item that it has already modified. */
+    void upsert(JsonNode record) {
+        JsonNode change = record.get("dynamodb");
+        items.compute(change.at("/Keys/pk/S").asText(), (key, before) -> change.get("NewImage"));
+    }
+
     void checkEquals(SortedMap<String, JsonNode> table) {
-        assertThat(items).as("the replay of " + source).isEqualTo(table);
+        assertThat(items.keySet()).as("the keys in the replay of " + source).isEqualTo(table.keySet());
+        items.forEach(
+                (key, item) -> assertThat(item).as("the replay of " + source).isEqualTo(table.get(key)));
     }
 }

@@ -8,16 +8,16 @@ import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 
 /** Writes items that expire, and extends the life of some shortly before they would. */
 final class Expiry implements Workload {
-    private static final int LIFE_MAX_SECONDS = 20;
-    private static final int DAYS_SECONDS = 300_000;
+    private static final int LIFE_MAX_SECONDS = 10;
+    private static final int YEAR_SECONDS = 365 * 86_400;
 
     private final Scenario scenario;
     private final SortedSet<String> expiring = new TreeSet<>();
     private final SortedSet<String> kept = new TreeSet<>();
-    private boolean isEnabled;
 
     Expiry(Scenario scenario) {
         this.scenario = scenario;
@@ -25,30 +25,12 @@ final class Expiry implements Workload {
 
     @Override
     public void run() {
-        scenario.repeat(3_000, () -> {
-            if (!isEnabled && scenario.loop.chance(0.2)) {
-                enable();
-            }
-            putItem();
+        CompletableFuture<Void> enabled = scenario.loop.main().spawn("ttl", () -> {
+            scenario.pauseRandomly();
+            scenario.changeDefinition(() -> scenario.tables.enableExpiry(Scenario.TABLE));
         });
-        if (!isEnabled) {
-            enable();
-        }
-        scenario.loop.pause(1_000L * LIFE_MAX_SECONDS);
-    }
-
-    private void enable() {
-        scenario.world.await("the time to live", () -> {
-            scenario.client.persistently(
-                    "UpdateTimeToLive",
-                    "{'TableName': '%s', 'TimeToLiveSpecification': {'Enabled': true, 'AttributeName': 'expires'}}",
-                    Scenario.TABLE);
-            return scenario.client
-                    .persistently("DescribeTimeToLive", "{'TableName': '%s'}", Scenario.TABLE)
-                    .text("/TimeToLiveDescription/TimeToLiveStatus")
-                    .equals("ENABLED");
-        });
-        isEnabled = true;
+        scenario.repeatRequests(1_500, this::putItem);
+        enabled.join();
     }
 
     private void putItem() {
@@ -59,7 +41,7 @@ final class Expiry implements Workload {
             return;
         }
         scenario.loop.pause(Math.min(3_000, 1_000L * life));
-        if (put(key, DAYS_SECONDS).isSuccess()) {
+        if (put(key, YEAR_SECONDS).isSuccess()) {
             kept.add(key);
         }
     }
@@ -73,6 +55,15 @@ final class Expiry implements Workload {
                 key,
                 scenario.newId("w"),
                 scenario.epochSeconds() + lifeSeconds);
+    }
+
+    @Override
+    public void settle() {
+        long soon = scenario.epochSeconds() + LIFE_MAX_SECONDS;
+        scenario.world.await(
+                "the deletion of all expired items",
+                () -> scenario.tables.scan(Scenario.TABLE).values().stream()
+                        .allMatch(item -> item.at("/expires/N").asLong(Long.MAX_VALUE) > soon));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.tepui.storage.simulation.workload;
 
+import java.util.Set;
 import java.util.function.Function;
 
 /** What a seed can switch on. Puts, deletes and reads of single items are always used. */
@@ -8,6 +9,8 @@ public enum Feature {
     COUNTERS,
     BATCHES,
     PARTIQL,
+    LEAP,
+    REMOVAL,
     TRANSACTIONS(Transfers::new),
     INDEXES(Indexes::new),
     EXPIRY(Expiry::new),
@@ -15,6 +18,7 @@ public enum Feature {
     SINKS(Sinks::new),
     BACKUPS(Backups::new),
     RECOVERY_POINTS(RecoveryPoints::new),
+    EXPORTS(Exports::new),
     RESTORES_IN_PLACE(RestoresInPlace::new),
     BULK_PUTS(BulkPuts::new),
     MIGRATION(Migration::new),
@@ -22,17 +26,26 @@ public enum Feature {
     REGIONS(Regions::new),
     SPLITS(Splits::new),
     MOVES(Moves::new),
-    OVERLOAD(Overload::new);
+    LARGE_ITEMS(LargeItems::new),
+    AUTOSCALING(Autoscaling::new),
+    OVERLOAD(Overload::new),
+    UPGRADE(Upgrade::new);
 
     private final Function<Scenario, Workload> workload;
 
-    /** For a feature that only adds kinds of request to {@link ItemClient}. */
+    /** For a feature that only adds requests to {@link ItemClient}, or a phase to the run. */
     Feature() {
         this(scenario -> new Workload() {});
     }
 
     Feature(Function<Scenario, Workload> workload) {
         this.workload = workload;
+    }
+
+    /** Whether it makes a run much longer. Fewer seeds use such a feature. */
+    public boolean isCostly() {
+        return Set.of(LEAP, REMOVAL, REGIONS, MOVES, LARGE_ITEMS, OVERLOAD, UPGRADE)
+                .contains(this);
     }
 
     Workload workload(Scenario scenario) {

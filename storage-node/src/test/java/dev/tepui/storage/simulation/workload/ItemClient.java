@@ -62,7 +62,7 @@ final class ItemClient implements Workload {
 
     @Override
     public void run() {
-        scenario.repeat(loop.pick(List.of(400, 1_000, 3_000)), () -> {
+        scenario.repeatRequests(loop.pick(List.of(300, 1_000, 2_000)), () -> {
             // Short bursts make requests overlap.
             for (int count = loop.random().nextInt(1, 4); count > 0; count--) {
                 beginMicros = loop.nowMicros();

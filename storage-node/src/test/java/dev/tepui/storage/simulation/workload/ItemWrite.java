@@ -16,6 +16,10 @@ record ItemWrite(String kind, String members, Access access) {
     static ItemWrite put(Scenario scenario, String key) {
         String id = scenario.newId("w");
         String indexed = scenario.loop.chance(0.8) ? ", 'g': " + indexKey(scenario) : "";
+        if (scenario.has(Feature.INDEXES)) {
+            indexed += ", 'e': {'L': [{'N': '%d'}, {'N': '0'}]}"
+                    .formatted(scenario.loop.random().nextInt(1, 100));
+        }
         return new ItemWrite(
                 "Put",
                 "'Item': {'pk': {'S': '%s'}, 'v': {'S': '%s'}%s}".formatted(key, id, indexed),
@@ -29,7 +33,12 @@ record ItemWrite(String kind, String members, Access access) {
     /** Increments the counter, if the item has a state or unconditionally if that is null. */
     static ItemWrite update(Scenario scenario, String key, Version expectedOrNull) {
         String id = scenario.newId("w");
-        String values = "':v': {'S': '%s'}, ':g': %s, ':one': {'N': '1'}".formatted(id, indexKey(scenario));
+        String values = "':v': {'S': '%s'}, ':one': {'N': '1'}".formatted(id);
+        String assignments = "v = :v";
+        if (scenario.loop.chance(0.6)) {
+            assignments += ", g = :g";
+            values += ", ':g': " + indexKey(scenario);
+        }
         String condition = "";
         if (expectedOrNull != null && expectedOrNull.exists()) {
             condition = ", 'ConditionExpression': 'v = :old'";
@@ -39,7 +48,7 @@ record ItemWrite(String kind, String members, Access access) {
         }
         return new ItemWrite(
                 "Update",
-                key(key) + ", 'UpdateExpression': 'SET v = :v, g = :g ADD n :one', 'ExpressionAttributeValues': {"
+                key(key) + ", 'UpdateExpression': 'SET " + assignments + " ADD n :one', 'ExpressionAttributeValues': {"
                         + values + "}" + condition,
                 new Access(
                         key,
@@ -51,7 +60,7 @@ record ItemWrite(String kind, String members, Access access) {
         return "'Key': {'pk': {'S': '" + key + "'}}";
     }
 
-    private static String indexKey(Scenario scenario) {
+    static String indexKey(Scenario scenario) {
         return "{'S': 'g" + scenario.loop.random().nextInt(INDEX_KEYS) + "'}";
     }
 }

@@ -3,13 +3,19 @@ package dev.tepui.storage.simulation.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
 
 /** Waits for exports, imports and bulk puts. */
 final class Jobs {
     private Jobs() {}
 
-    /** Returns the description of a job once it has completed. {@code kind} is as in the name of the operation. */
-    static JsonNode await(Scenario scenario, String kind, String arn) {
+    /**
+     * Returns the description of a job once it has completed. It is empty if the job has failed because members have
+     * crashed during it, which is the only permitted failure.
+     *
+     * @param kind as in the name of the operation
+     */
+    static Optional<JsonNode> await(Scenario scenario, String kind, String arn) {
         JsonNode job = scenario.world.await(
                 "the job " + arn,
                 () -> scenario.client
@@ -19,9 +25,12 @@ final class Jobs {
                         .elements()
                         .next(),
                 described -> !described.path(kind + "Status").asText().equals("IN_PROGRESS"));
+        if (job.path("FailureCode").asText().equals("MemberCrashed") && scenario.world.hasCrashedRepeatedly()) {
+            return Optional.empty();
+        }
         assertThat(job.path(kind + "Status").asText())
                 .as("the status of " + job)
                 .isEqualTo("COMPLETED");
-        return job;
+        return Optional.of(job);
     }
 }

@@ -22,8 +22,12 @@ final class Ledger {
 
     void add() {
         String key = scenario.newId("entry-");
-        Response response =
-                scenario.client.once("PutItem", "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}}}", table, key);
+        Response response = scenario.client.once(
+                "PutItem",
+                "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'g': %s}}",
+                table,
+                key,
+                ItemWrite.indexKey(scenario));
         if (response.isUnknown()) {
             unknown.add(key);
         } else if (!response.isTransient()) {
@@ -49,5 +53,6 @@ final class Ledger {
         Set<String> found = new TreeSet<>(scenario.tables.scan(table).keySet());
         found.removeAll(unknown);
         assertThat(found).as("the items of " + table).isEqualTo(acknowledged);
+        scenario.tables.checkIndexes(table);
     }
 }

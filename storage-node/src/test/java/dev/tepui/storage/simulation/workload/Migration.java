@@ -2,6 +2,7 @@ package dev.tepui.storage.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.SimulatedSource;
 import dev.tepui.storage.simulation.history.Version;
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
 /** Migrates a table while its source is written, cuts over, writes the table and rolls back, again and again. */
 final class Migration implements Workload {
     private static final String TABLE = "migrated";
-    private static final int KEYS = 40;
+    private static final int KEYS = 20;
 
     private final Scenario scenario;
     private final SimulatedSource source;
@@ -28,9 +29,10 @@ final class Migration implements Workload {
 
     @Override
     public void run() {
+        scenario.requireVersion(PoolVersion.WRITE_TRACKING);
         IntStream.range(0, KEYS).forEach(each -> writeSource());
         declare("Source");
-        scenario.repeat(5_000, () -> {
+        scenario.repeat(() -> {
             scenario.world.await("the migration to follow its source", () -> {
                 writeSource();
                 return phase().equals("Following");

@@ -2,7 +2,7 @@ package dev.tepui.storage.simulation.workload;
 
 import dev.tepui.storage.simulation.kernel.Situation;
 
-/** Adds a cell to the pool and removes it again, which moves groups in both directions. */
+/** Adds a cell to the pool and removes it again, sometimes while groups are still moving there. */
 final class Moves implements Workload {
     private final Scenario scenario;
     private boolean isGrown;
@@ -13,7 +13,7 @@ final class Moves implements Workload {
 
     @Override
     public void run() {
-        scenario.repeat(30_000, () -> {
+        scenario.repeat(() -> {
             if (isGrown) {
                 scenario.pool.shrink();
             } else {

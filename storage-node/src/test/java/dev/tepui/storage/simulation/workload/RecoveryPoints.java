@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,16 +23,18 @@ final class RecoveryPoints implements Workload {
 
     @Override
     public void prepare() {
-        scenario.tables.enableRecovery(Scenario.TABLE);
+        scenario.changeDefinition(() -> scenario.enableRecovery(Scenario.TABLE));
     }
 
     @Override
     public void run() {
-        scenario.repeat(20_000, () -> {
+        scenario.repeat(() -> {
             long second = scenario.epochSeconds();
+            // An export of the present makes the pool archive at once.
+            export(null);
             scenario.world.await(
                     "a recovery point after " + second,
-                    () -> window().path("LatestRestorableDateTime").asLong() >= second);
+                    () -> window().path("LatestRestorableDateTime").asLong() >= second - 1);
             JsonNode window = window();
             long earliest =
                     (long) Math.ceil(window.path("EarliestRestorableDateTime").asDouble());
@@ -48,24 +51,22 @@ final class RecoveryPoints implements Workload {
     }
 
     private JsonNode window() {
-        return scenario.client
-                .persistently("DescribeContinuousBackups", "{'TableName': '%s'}", Scenario.TABLE)
-                .expecting()
-                .body()
-                .at("/ContinuousBackupsDescription/PointInTimeRecoveryDescription");
+        return scenario.tables.recoveryWindow(Scenario.TABLE);
     }
 
     private void restore(long second) {
         String copy = scenario.newId("recovered");
         if (scenario.loop.chance(0.3)) {
-            importFrom(export(second), copy);
+            if (export(second).filter(prefix -> importFrom(prefix, copy)).isEmpty()) {
+                scenario.tables.delete(copy);
+                return;
+            }
+            scenario.loop.reach(Situation.EXPORT_IMPORTED);
         } else {
-            scenario.tables.change(
-                    "RestoreTableToPointInTime",
-                    "{'SourceTableName': '%s', 'TargetTableName': '%s', 'RestoreDateTime': %d}"
-                            .formatted(Scenario.TABLE, copy, second),
-                    "TableAlreadyExistsException",
-                    "TableInUseException");
+            scenario.tables.restore(Scenario.TABLE, second, copy);
+            if (!scenario.tables.awaitRestore(copy)) {
+                return;
+            }
             scenario.loop.reach(Situation.POINT_IN_TIME_RESTORED);
         }
         Map<String, JsonNode> items = scenario.tables.consume(copy);
@@ -75,30 +76,27 @@ final class RecoveryPoints implements Workload {
     }
 
     /** Returns the prefix of the data files. */
-    private String export(long second) {
-        String table = scenario.tables.describe(Scenario.TABLE).text("/Table/TableArn");
-        String arn = scenario.tables
-                .change(
-                        "ExportTableToPointInTime",
-                        "{'TableArn': '%s', 'ExportTime': %d, 'S3Bucket': 'files', 'ClientToken': '%s'}"
-                                .formatted(table, second, scenario.newId("export")))
+    private Optional<String> export(Long secondOrNull) {
+        String time = secondOrNull == null ? "" : ", 'ExportTime': " + secondOrNull;
+        String arn = scenario.world
+                .await(
+                        "the start of an export",
+                        () -> Exports.start(scenario, Scenario.TABLE, time),
+                        response -> secondOrNull != null || response.isSuccess())
+                .expecting()
                 .text("/ExportDescription/ExportArn");
         return Jobs.await(scenario, "Export", arn)
-                .path("ExportManifest")
-                .asText()
-                .replace("manifest-summary.json", "data/");
+                .map(job -> job.path("ExportManifest").asText().replace("manifest-summary.json", "data/"));
     }
 
-    private void importFrom(String prefix, String table) {
+    /** Returns whether the import has completed. */
+    private boolean importFrom(String prefix, String table) {
         String request = """
                 {'S3BucketSource': {'S3Bucket': 'files', 'S3KeyPrefix': '%s'}, 'InputFormat': 'DYNAMODB_JSON', \
                 'InputCompressionType': 'GZIP', 'ClientToken': '%s', 'TableCreationParameters': {%s}}\
                 """.formatted(prefix, table, Tables.definition(table));
-        Jobs.await(
-                scenario,
-                "Import",
-                scenario.tables.change("ImportTable", request).text("/ImportTableDescription/ImportArn"));
-        scenario.loop.reach(Situation.EXPORT_IMPORTED);
+        String arn = scenario.tables.change("ImportTable", request).text("/ImportTableDescription/ImportArn");
+        return Jobs.await(scenario, "Import", arn).isPresent();
     }
 
     @Override

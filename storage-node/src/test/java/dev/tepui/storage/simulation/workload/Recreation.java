@@ -1,5 +1,6 @@
 package dev.tepui.storage.simulation.workload;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;
 
@@ -8,19 +9,18 @@ final class Recreation implements Workload {
     private static final String TABLE = "recreated";
 
     private final Scenario scenario;
+    private final Ledger ledger;
 
     Recreation(Scenario scenario) {
         this.scenario = scenario;
+        ledger = new Ledger(scenario, TABLE);
     }
 
     @Override
     public void run() {
-        Ledger ledger = new Ledger(scenario, TABLE);
-        scenario.repeat(10_000, () -> {
-            scenario.tables.create(TABLE);
-            if (scenario.has(Feature.RECOVERY_POINTS)) {
-                scenario.tables.enableRecovery(TABLE);
-            }
+        scenario.requireVersion(PoolVersion.SAFEGUARDS);
+        scenario.repeat(() -> {
+            scenario.createTable(TABLE, Tables.definition(TABLE));
             ledger.addSome();
             ledger.check();
             scenario.tables.delete(TABLE);

@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
@@ -15,7 +16,10 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Writes a global table in two regions. They converge, and each item ends with one of its last writes. */
+/**
+ * Writes a global table in two regions, of which one sometimes leaves. Each item ends with one of its last writes in
+ * both. The shared table may get a replica too, which must end with the same items.
+ */
 final class Regions implements Workload {
     private static final String TABLE = "global";
     private static final List<String> KEYS = List.of("k-0", "k-1", "k-2", "k-3", "k-4", "k-5");
@@ -23,77 +27,171 @@ final class Regions implements Workload {
     /** Writes that are further apart are ordered in the same way by the clocks of both regions. */
     private static final long CLOCK_ERROR_MICROS = 1_000_000;
 
-    /** {@code writer} is null for a deletion. */
+    /** {@code writer} is null for a deletion, and for an item that expires. */
     private record Write(String key, String writer, long beginMicros, long endMicros) {}
 
     private final Scenario scenario;
     private final List<Write> writes = new ArrayList<>();
 
+    private final boolean sharesItems;
+    private boolean hasLeft;
+
     Regions(Scenario scenario) {
         this.scenario = scenario;
+        // Global tables do not support bulk puts.
+        sharesItems = !scenario.has(Feature.BULK_PUTS) && scenario.loop.chance(0.4);
     }
 
     @Override
     public void prepare() {
-        scenario.tables.create(TABLE);
+        String index = ", 'LocalSecondaryIndexes': [{'IndexName': 'local', 'KeySchema': [%s, %s], "
+                        .formatted(Tables.key("pk", "HASH"), Tables.key("g", "RANGE"))
+                + "'Projection': {'ProjectionType': 'ALL'}}]";
+        scenario.createTable(
+                TABLE,
+                Tables.sortedDefinition(TABLE)
+                                .replace(Tables.attribute("sk"), Tables.attribute("sk") + ", " + Tables.attribute("g"))
+                        + index);
+        if (scenario.has(Feature.EXPIRY)) {
+            scenario.tables.enableExpiry(TABLE);
+        }
+        if (!scenario.has(Feature.UPGRADE) && scenario.loop.chance(0.5)) {
+            addReplica(TABLE);
+        }
     }
 
     @Override
     public void run() {
+        if (hasLeft) {
+            return;
+        }
         CompletableFuture<Void> here = scenario.loop.main().spawn("writer", () -> write(scenario.client));
-        scenario.loop.pause(scenario.loop.random().nextInt(20_000));
-        scenario.world.await("the replica", () -> {
-            JsonNode replica = scenario.tables.describe(TABLE).body().at("/Table/Replicas/0");
+        scenario.requireVersion(PoolVersion.DISASTER_RECOVERY);
+        CompletableFuture<Void> shared = scenario.loop.main().spawn("replica", () -> {
+            if (sharesItems) {
+                scenario.pauseRandomly();
+                scenario.changeDefinition(() -> addReplica(Scenario.TABLE));
+            }
+        });
+        addReplica(TABLE);
+        write(other().client());
+        here.join();
+        if (scenario.loop.chance(0.5)) {
+            leave(scenario.loop.pick(scenario.world.pools()));
+        }
+        shared.join();
+    }
+
+    private void addReplica(String table) {
+        scenario.world.await("the replica of " + table, () -> {
+            JsonNode replica = scenario.tables.describe(table).body().at("/Table/Replicas/0");
             if (replica.isMissingNode()) {
-                scenario.client.once(
-                        "UpdateTable",
-                        "{'TableName': '%s', 'ReplicaUpdates': [{'Create': {'RegionName': '%s'}}]}",
-                        TABLE,
-                        other().region());
+                updateReplicas(scenario.pool, table, "Create", other());
             }
             return replica.path("ReplicaStatus").asText().equals("ACTIVE");
         });
-        new Tables(scenario.world, other()).awaitActive(TABLE);
-        write(other().client());
-        here.join();
+        tables(other()).awaitActive(table);
+    }
+
+    private void leave(SimulatedPool pool) {
+        hasLeft = true;
+        scenario.world.await("the regions to separate", () -> {
+            if (replicaStatus(pool).equals("ACTIVE")) {
+                pool.client()
+                        .once("UpdateTable", "{'TableName': '%s', 'DisassociationProtectionEnabled': false}", TABLE);
+                updateReplicas(pool, TABLE, "Disassociate", pool);
+            }
+            return scenario.world.pools().stream()
+                    .allMatch(each -> replicaStatus(each).isEmpty());
+        });
+        scenario.loop.reach(Situation.REGION_LEFT);
+    }
+
+    private String replicaStatus(SimulatedPool pool) {
+        return tables(pool).describe(TABLE).text("/Table/Replicas/0/ReplicaStatus");
+    }
+
+    private static void updateReplicas(SimulatedPool pool, String table, String action, SimulatedPool of) {
+        pool.client()
+                .once(
+                        "UpdateTable",
+                        "{'TableName': '%s', 'ReplicaUpdates': [{'%s': {'RegionName': '%s'}}]}",
+                        table,
+                        action,
+                        of.region());
     }
 
     private SimulatedPool other() {
         return scenario.world.pools().getLast();
     }
 
+    private Tables tables(SimulatedPool pool) {
+        return new Tables(scenario.world, pool);
+    }
+
     private void write(Client client) {
-        scenario.repeat(1_500, () -> {
+        scenario.repeatRequests(1_000, () -> {
             String key = scenario.loop.pick(KEYS);
-            String writer = scenario.loop.chance(0.8) ? scenario.newId("w") : null;
+            String keyMembers = "'pk': {'S': '" + key + "'}, 'sk': {'S': 's'}";
             long begin = scenario.loop.nowMicros();
-            Response response = writer == null
-                    ? client.call(
-                            "DeleteItem",
-                            "{'TableName': '%s', %s, 'ReturnValues': 'ALL_OLD'}",
-                            TABLE,
-                            ItemWrite.key(key))
-                    : client.call(
-                            "PutItem",
-                            "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'v': {'S': '%s'}}}",
-                            TABLE,
-                            key,
-                            writer);
-            // The deletion of an item that the region does not have changes nothing.
-            boolean isCertain =
-                    response.isSuccess() && (writer != null || response.body().has("Attributes"));
-            if (response.isSuccess() || response.isUnknown()) {
-                writes.add(new Write(key, writer, begin, isCertain ? scenario.loop.nowMicros() : Request.UNKNOWN));
+            if (scenario.loop.chance(0.2)) {
+                Response response = client.call(
+                        "DeleteItem", "{'TableName': '%s', 'Key': {%s}, 'ReturnValues': 'ALL_OLD'}", TABLE, keyMembers);
+                // The deletion of an item that the region does not have changes nothing.
+                record(response, response.body().has("Attributes"), key, null, begin);
+            } else {
+                String writer = scenario.newId("w");
+                boolean expires = scenario.has(Feature.EXPIRY) && scenario.loop.chance(0.2);
+                String put = "{'TableName': '%s', 'Item': {%s, 'v': {'S': '%s'}, 'g': %s%s}}"
+                        .formatted(
+                                TABLE,
+                                keyMembers,
+                                writer,
+                                ItemWrite.indexKey(scenario),
+                                expires ? ", 'expires': {'N': '" + scenario.epochSeconds() + "'}" : "");
+                Response response = scenario.has(Feature.TRANSACTIONS) && scenario.loop.chance(0.3)
+                        ? client.call(
+                                "TransactWriteItems",
+                                "{'ClientRequestToken': '%s', 'TransactItems': [{'Put': %s}]}",
+                                writer,
+                                put)
+                        : client.call("PutItem", put);
+                record(response, true, key, expires ? null : writer, begin);
             }
         });
     }
 
+    private void record(Response response, boolean isEffective, String key, String writer, long beginMicros) {
+        if (response.isSuccess() || response.isUnknown()) {
+            boolean isCertain = response.isSuccess() && isEffective;
+            writes.add(new Write(key, writer, beginMicros, isCertain ? scenario.loop.nowMicros() : Request.UNKNOWN));
+        }
+    }
+
     @Override
     public void check(SortedMap<String, JsonNode> shared) {
-        Tables there = new Tables(scenario.world, other());
-        scenario.world.await(
-                "the regions to converge", () -> scenario.tables.scan(TABLE).equals(there.scan(TABLE)));
-        Map<String, JsonNode> items = there.scan(TABLE);
+        if (!hasLeft) {
+            scenario.world.await(
+                    "the regions to converge",
+                    () -> scenario.tables.scan(TABLE).equals(tables(other()).scan(TABLE)));
+        }
+        for (SimulatedPool pool : scenario.world.pools()) {
+            checkLastWrites(scenario.world.await(
+                    "the deletion of the expired global items",
+                    () -> tables(pool).scan(TABLE),
+                    items -> items.values().stream().noneMatch(item -> item.has("expires"))));
+            tables(pool).checkIndexes(TABLE);
+        }
+        if (sharesItems) {
+            scenario.world.await(
+                    "the replica of the shared table",
+                    () -> tables(other()).scan(Scenario.TABLE).equals(shared));
+            tables(other()).checkIndexes(Scenario.TABLE);
+        }
+        scenario.loop.reach(Situation.REGIONS_CONVERGED);
+    }
+
+    private void checkLastWrites(Map<String, JsonNode> items) {
         for (String key : KEYS) {
             List<Write> ofKey =
                     writes.stream().filter(write -> write.key().equals(key)).toList();
@@ -109,6 +207,5 @@ final class Regions implements Workload {
                         .contains(Scenario.version(items, key).writer());
             }
         }
-        scenario.loop.reach(Situation.REGIONS_CONVERGED);
     }
 }

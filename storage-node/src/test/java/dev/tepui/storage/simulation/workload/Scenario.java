@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Runs the workloads of some features at the same time. Most of them use one table, so that they interact. */
@@ -21,7 +26,7 @@ public final class Scenario {
     /** The name of the shared table. */
     static final String TABLE = "items";
 
-    private static final int CLIENTS = 4;
+    private static final int CLIENTS = 3;
 
     final World world;
     final EventLoop loop;
@@ -30,14 +35,22 @@ public final class Scenario {
     final Tables tables;
     final History history = new History();
 
+    /** The tables that have point-in-time recovery, unless they are being deleted or created. */
+    final SortedSet<String> recoverable = new TreeSet<>();
+
     private final Set<Feature> features;
+    private final int millis;
     private final List<Workload> workloads = new ArrayList<>();
-    private boolean isActive = true;
+    private final Lock definition = new ReentrantLock();
+    private long endMillis;
+    private long writesEndMillis;
     private int ids;
 
-    public Scenario(World world, Set<Feature> features) {
+    /** The workloads begin new rounds for {@code millis}. */
+    public Scenario(World world, Set<Feature> features, int millis) {
         this.world = world;
         this.features = features;
+        this.millis = millis;
         loop = world.loop();
         pool = world.pools().getFirst();
         client = pool.client();
@@ -49,21 +62,25 @@ public final class Scenario {
         tables.create(TABLE);
         IntStream.range(0, CLIENTS).forEach(each -> workloads.add(new ItemClient(this)));
         features.forEach(feature -> workloads.add(feature.workload(this)));
-        workloads.forEach(Workload::prepare);
+        startAll(Workload::prepare).join();
     }
 
-    /** Runs the workloads for as long as {@code faults} runs, and lets them finish. */
-    public void runBeside(Runnable faults) {
-        List<CompletableFuture<Void>> running = workloads.stream()
-                .map(workload -> loop.main().spawn("workload", workload::run))
-                .toList();
-        faults.run();
-        isActive = false;
-        running.forEach(CompletableFuture::join);
+    /** Starts the workloads. Often the clients stop early, because later writes hide work that has been forgotten. */
+    public CompletableFuture<Void> start() {
+        endMillis = loop.main().nowMillis() + millis;
+        writesEndMillis = endMillis - (loop.chance(0.5) ? 0 : loop.random().nextInt(millis));
+        return startAll(Workload::run);
+    }
+
+    private CompletableFuture<Void> startAll(Consumer<Workload> step) {
+        return CompletableFuture.allOf(workloads.stream()
+                .map(workload -> loop.main().spawn("workload", () -> step.accept(workload)))
+                .toArray(CompletableFuture[]::new));
     }
 
     /** Checks all promises. Requests with an unknown outcome must have ended. */
     public void check() {
+        workloads.forEach(Workload::settle);
         long begin = loop.nowMicros();
         SortedMap<String, JsonNode> items = tables.scan(TABLE);
         addReads("the final scan", begin, items);
@@ -82,12 +99,71 @@ public final class Scenario {
         return Version.of(items.getOrDefault(key, MissingNode.getInstance()));
     }
 
-    /** Repeats a round after random pauses until the faults have ended. */
-    void repeat(int pauseMaxMillis, Runnable round) {
+    /** Repeats a round of requests after random pauses, until the clients stop. */
+    void repeatRequests(int pauseMaxMillis, Runnable round) {
+        repeat(pauseMaxMillis, writesEndMillis, round);
+    }
+
+    /** Runs an operation at least once, and often or rarely after that. */
+    void repeat(Runnable operation) {
+        repeat(millis / loop.pick(List.of(1, 2, 6)), endMillis, operation);
+    }
+
+    private void repeat(int pauseMaxMillis, long untilMillis, Runnable round) {
+        long pause = loop.random().nextInt(pauseMaxMillis);
         do {
-            loop.pause(loop.random().nextInt(pauseMaxMillis));
+            loop.pause(pause);
             round.run();
-        } while (isActive);
+            pause = loop.random().nextInt(pauseMaxMillis);
+        } while (loop.main().nowMillis() + pause < untilMillis);
+    }
+
+    /** Pauses until a random time of the run. */
+    void pauseRandomly() {
+        loop.pause(loop.random().nextInt(millis));
+    }
+
+    /** Changes the definition of the shared table. A declaration would revert concurrent changes. */
+    void changeDefinition(Runnable change) {
+        definition.lock();
+        try {
+            change.run();
+        } finally {
+            definition.unlock();
+        }
+    }
+
+    /** Creates a table for one workload, with most of the stream, index and recovery that this seed uses. */
+    void createTable(String table, String members) {
+        boolean isIndexed = mayUse(Feature.INDEXES);
+        String stream = mayUse(Feature.STREAMS) ? ", " + StreamReplay.SPECIFICATION : "";
+        String index = isIndexed ? ", 'GlobalSecondaryIndexes': [" + Indexes.definition("by-g", "g", "ALL") + "]" : "";
+        String attribute = Tables.attribute("g");
+        boolean needsAttribute = isIndexed && !members.contains(attribute);
+        tables.create(
+                table,
+                (needsAttribute ? members.replace("ions': [", "ions': [" + attribute + ", ") : members)
+                        + stream
+                        + index);
+        if (mayUse(Feature.RECOVERY_POINTS) || has(Feature.EXPORTS)) {
+            enableRecovery(table);
+        }
+    }
+
+    void enableRecovery(String table) {
+        tables.enableRecovery(table);
+        recoverable.add(table);
+    }
+
+    private boolean mayUse(Feature feature) {
+        return has(feature) && loop.chance(0.7);
+    }
+
+    /** Waits for the upgrade, if the run has one and a workload needs it. */
+    void requireVersion(int poolVersion) {
+        if (has(Feature.UPGRADE)) {
+            world.pools().forEach(each -> each.awaitVersion(poolVersion));
+        }
     }
 
     boolean has(Feature feature) {

@@ -3,20 +3,21 @@ package dev.tepui.storage.simulation.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.kernel.Situation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 
 /** Reads the stream of the shared table while it is written, parent shards first, and replays it. */
 final class StreamReplay implements Workload {
-    private static final String ENABLING = """
-            {'TableName': '%s', \
-            'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_AND_OLD_IMAGES'}}""";
+    static final String SPECIFICATION =
+            "'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_AND_OLD_IMAGES'}";
 
-    private static final int EMPTY_PAGES_AT_TIP = 3;
-    private static final int EMPTY_PAGES_OF_CLOSED_SHARD = 20;
+    /** A page is empty if it covers only records for other consumers, such as those of a backfill. */
+    private static final int EMPTY_PAGES_AT_END = 20;
 
     private final Scenario scenario;
     private final ChangeReplay replay = new ChangeReplay("the stream");
@@ -30,9 +31,13 @@ final class StreamReplay implements Workload {
 
     @Override
     public void prepare() {
-        stream = scenario.tables
-                .change("UpdateTable", ENABLING.formatted(Scenario.TABLE))
-                .text("/TableDescription/LatestStreamArn");
+        scenario.changeDefinition(() -> stream = scenario.world
+                .await(
+                        "the table to accept a change",
+                        () -> scenario.client.once(
+                                "UpdateTable", "{'TableName': '%s', %s}", Scenario.TABLE, SPECIFICATION),
+                        Response::isSuccess)
+                .text("/TableDescription/LatestStreamArn"));
         scenario.world.await(
                 "the stream", () -> describe().path("StreamStatus").asText().equals("ENABLED"));
     }
@@ -47,39 +52,39 @@ final class StreamReplay implements Workload {
 
     @Override
     public void run() {
-        scenario.repeat(15_000, this::readShards);
+        // A reader that comes late needs all records to be retained.
+        if (scenario.loop.chance(0.5)) {
+            scenario.repeat(() -> readShards(1));
+        }
     }
 
-    private void readShards() {
+    private void readShards(int emptyPages) {
         int finishedBefore;
         do {
             finishedBefore = finished.size();
-            for (JsonNode shard : describe().get("Shards")) {
+            JsonNode shards = describe().get("Shards");
+            List<String> unfinished = new ArrayList<>(shards.findValuesAsText("ShardId"));
+            unfinished.removeAll(finished);
+            for (JsonNode shard : shards) {
                 String id = shard.get("ShardId").asText();
                 JsonNode parent = shard.get("ParentShardId");
-                if (!finished.contains(id) && (parent == null || finished.contains(parent.asText()))) {
-                    read(id, parent != null, shard.get("SequenceNumberRange").has("EndingSequenceNumber"));
+                if (unfinished.contains(id) && (parent == null || !unfinished.contains(parent.asText()))) {
+                    read(
+                            id,
+                            parent != null,
+                            shard.get("SequenceNumberRange").has("EndingSequenceNumber")
+                                    ? EMPTY_PAGES_AT_END
+                                    : emptyPages);
                 }
             }
         } while (finished.size() > finishedBefore);
     }
 
     /** Reads a closed shard to its end. An empty page does not prove that an open one has no more records. */
-    private void read(String shard, boolean isChild, boolean isClosed) {
-        String start = positions.containsKey(shard)
-                ? "'AFTER_SEQUENCE_NUMBER', 'SequenceNumber': '" + positions.get(shard) + "'"
-                : "'TRIM_HORIZON'";
-        String iterator = scenario.client
-                .persistently(
-                        "GetShardIterator",
-                        "{'StreamArn': '%s', 'ShardId': '%s', 'ShardIteratorType': %s}",
-                        stream,
-                        shard,
-                        start)
-                .expecting()
-                .text("/ShardIterator");
+    private void read(String shard, boolean isChild, int emptyPagesMax) {
+        String iterator = iterator(shard);
         int emptyPages = 0;
-        while (emptyPages < (isClosed ? EMPTY_PAGES_OF_CLOSED_SHARD : EMPTY_PAGES_AT_TIP)) {
+        while (emptyPages < emptyPagesMax) {
             Response page = scenario.client
                     .persistently("GetRecords", "{'ShardIterator': '%s', 'Limit': 50}", iterator)
                     .expecting("ExpiredIteratorException");
@@ -101,9 +106,27 @@ final class StreamReplay implements Workload {
         }
     }
 
+    private String iterator(String shard) {
+        String start = positions.containsKey(shard)
+                ? "'AFTER_SEQUENCE_NUMBER', 'SequenceNumber': '" + positions.get(shard) + "'"
+                : "'TRIM_HORIZON'";
+        Response response = scenario.client.persistently(
+                "GetShardIterator",
+                "{'StreamArn': '%s', 'ShardId': '%s', 'ShardIteratorType': %s}",
+                stream,
+                shard,
+                start);
+        if (response.error().equals("TrimmedDataAccessException") && positions.remove(shard) != null) {
+            // All records before a leap have been read. If others are missing, the replay has a gap.
+            scenario.loop.reach(Situation.STREAM_TRIMMED);
+            return iterator(shard);
+        }
+        return response.expecting().text("/ShardIterator");
+    }
+
     @Override
     public void check(SortedMap<String, JsonNode> items) {
-        readShards();
+        readShards(EMPTY_PAGES_AT_END);
         replay.checkEquals(items);
     }
 }

@@ -6,6 +6,7 @@ import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,33 +15,52 @@ public final class Tables {
     private static final int PAGE_ITEMS = 40;
 
     private final World world;
+    private final SimulatedPool pool;
     private final Client client;
 
     public Tables(World world, SimulatedPool pool) {
         this.world = world;
+        this.pool = pool;
         client = pool.client();
     }
 
     /** Returns the members of a CreateTable request. */
-    static String definition(String table) {
-        return """
-                'TableName': '%s', 'BillingMode': 'PAY_PER_REQUEST', \
-                'AttributeDefinitions': [{'AttributeName': 'pk', 'AttributeType': 'S'}], \
-                'KeySchema': [{'AttributeName': 'pk', 'KeyType': 'HASH'}]""".formatted(table);
+    public static String definition(String table) {
+        return "'TableName': '%s', 'BillingMode': 'PAY_PER_REQUEST', 'AttributeDefinitions': [%s], 'KeySchema': [%s]"
+                .formatted(table, attribute("pk"), key("pk", "HASH"));
+    }
+
+    /** Like {@link #definition}, with the sort key {@code sk}. */
+    public static String sortedDefinition(String table) {
+        return definition(table)
+                .replace(attribute("pk"), attribute("pk") + ", " + attribute("sk"))
+                .replace(key("pk", "HASH"), key("pk", "HASH") + ", " + key("sk", "RANGE"));
+    }
+
+    static String attribute(String name) {
+        return "{'AttributeName': '" + name + "', 'AttributeType': 'S'}";
+    }
+
+    static String key(String name, String type) {
+        return "{'AttributeName': '" + name + "', 'KeyType': '" + type + "'}";
     }
 
     /** Sends a request whose repetition fails with one of these errors. */
-    Response change(String operation, String request, String... repeated) {
+    public Response change(String operation, String request, String... repeated) {
         Response response = client.persistently(operation, request);
         return response.followsUnknownOutcome() ? response.expecting(repeated) : response.expecting();
     }
 
-    void create(String table) {
-        change("CreateTable", "{" + definition(table) + "}", "ResourceInUseException");
+    public void create(String table) {
+        create(table, definition(table));
+    }
+
+    public void create(String table, String members) {
+        change("CreateTable", "{" + members + "}", "ResourceInUseException");
         awaitActive(table);
     }
 
-    void enableRecovery(String table) {
+    public void enableRecovery(String table) {
         change(
                 "UpdateContinuousBackups",
                 "{'TableName': '%s', 'PointInTimeRecoverySpecification': {'PointInTimeRecoveryEnabled': true}}"
@@ -52,18 +72,67 @@ public final class Tables {
                 .expecting("ResourceNotFoundException");
     }
 
-    void awaitActive(String table) {
+    public void awaitActive(String table) {
         world.await(
                 "the table " + table,
                 () -> describe(table).text("/Table/TableStatus").equals("ACTIVE"));
     }
 
-    void awaitIndex(String table) {
-        world.await(
-                "the index of " + table,
-                () -> describe(table)
-                        .text("/Table/GlobalSecondaryIndexes/0/IndexStatus")
-                        .equals("ACTIVE"));
+    /** Returns what the operator sees of a table. */
+    public JsonNode state(String table) {
+        return pool.read("/v1/tables/" + table).expecting().body();
+    }
+
+    /** Declares a table's current definition with these sinks, as soon as the pool accepts a change. */
+    public void declareSinks(String table, List<String> sinks) {
+        world.await("the declaration of the sinks", () -> {
+            JsonNode state = state(table);
+            String declaration = "{'resource': 'table', 'takes': %s, 'definition': %s, 'streamSinks': %s}"
+                    .formatted(state.get("id"), state.get("definition"), sinks);
+            return pool.change("PUT", "/v1/tables/" + table, declaration.replace('\'', '"'))
+                    .expecting("ResourceInUse")
+                    .isSuccess();
+        });
+    }
+
+    /** Lets items expire by their attribute {@code expires}. */
+    void enableExpiry(String table) {
+        world.await("the time to live of " + table, () -> {
+            client.persistently(
+                    "UpdateTimeToLive",
+                    "{'TableName': '%s', 'TimeToLiveSpecification': {'Enabled': true, 'AttributeName': 'expires'}}",
+                    table);
+            return client.persistently("DescribeTimeToLive", "{'TableName': '%s'}", table)
+                    .text("/TimeToLiveDescription/TimeToLiveStatus")
+                    .equals("ENABLED");
+        });
+    }
+
+    /** Returns the description of a table's recovery window. */
+    public JsonNode recoveryWindow(String table) {
+        return client.persistently("DescribeContinuousBackups", "{'TableName': '%s'}", table)
+                .expecting()
+                .body()
+                .at("/ContinuousBackupsDescription/PointInTimeRecoveryDescription");
+    }
+
+    /** Starts to restore a table to an epoch second, as a new table. */
+    public void restore(String table, long second, String copy) {
+        change(
+                "RestoreTableToPointInTime",
+                "{'SourceTableName': '%s', 'TargetTableName': '%s', 'RestoreDateTime': %d}"
+                        .formatted(table, copy, second),
+                "TableAlreadyExistsException",
+                "TableInUseException");
+    }
+
+    /** Starts to restore a backup as a new table. */
+    public void restore(String backupArn, String copy) {
+        change(
+                "RestoreTableFromBackup",
+                "{'BackupArn': '%s', 'TargetTableName': '%s'}".formatted(backupArn, copy),
+                "TableAlreadyExistsException",
+                "TableInUseException");
     }
 
     /** Deletes a table as soon as no other work needs it. */
@@ -78,7 +147,7 @@ public final class Tables {
     }
 
     /** Returns the items by key, with strongly consistent reads. */
-    SortedMap<String, JsonNode> scan(String table) {
+    public SortedMap<String, JsonNode> scan(String table) {
         return scan(table, "'ConsistentRead': true");
     }
 
@@ -101,25 +170,29 @@ public final class Tables {
         }
     }
 
-    /** Waits until an index has one entry for each item with its key, and no others. */
-    void checkIndex(String table, SortedMap<String, JsonNode> items) {
-        SortedMap<String, JsonNode> expected = new TreeMap<>(items);
-        expected.values().removeIf(item -> !item.has("g"));
+    /** Waits until all indexes of a table are active and agree with its items. */
+    void checkIndexes(String table) {
         world.await(
-                "the index of " + table + " to equal " + expected,
-                () -> scan(table, "'IndexName': 'by-g'").equals(expected));
+                "the indexes of " + table + " to agree with its items",
+                () -> new IndexCheck(this, client, table).holds());
     }
 
-    /** Checks a restored copy of the shared table in itself, deletes it, and returns its items. */
-    SortedMap<String, JsonNode> consume(String table) {
+    /** Waits for a restore. Returns false if it has failed after crashes, which deletes the table. */
+    boolean awaitRestore(String table) {
+        return world.await(
+                        "the restore of " + table,
+                        () -> describe(table),
+                        described -> described.text("/Table/TableStatus").equals("ACTIVE")
+                                || !described.isSuccess() && world.hasCrashedRepeatedly())
+                .isSuccess();
+    }
+
+    /** Checks a restored copy in itself, deletes it, and returns its items. */
+    public SortedMap<String, JsonNode> consume(String table) {
         awaitActive(table);
         SortedMap<String, JsonNode> items = scan(table);
         Transfers.checkTotal(table, items.values());
-        if (!describe(table).body().at("/Table/GlobalSecondaryIndexes").isEmpty()) {
-            awaitIndex(table);
-            // A copy has no time to live, so its items stay as they are.
-            checkIndex(table, items);
-        }
+        checkIndexes(table);
         delete(table);
         return items;
     }

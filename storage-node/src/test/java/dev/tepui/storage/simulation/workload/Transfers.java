@@ -28,7 +28,7 @@ final class Transfers implements Workload {
     @Override
     public void run() {
         Random random = scenario.loop.random();
-        scenario.repeat(1_000, () -> {
+        scenario.repeatRequests(1_000, () -> {
             int from = random.nextInt(ACCOUNTS);
             int to = (from + random.nextInt(1, ACCOUNTS)) % ACCOUNTS;
             int amount = random.nextInt(1, 1_000);
@@ -52,14 +52,11 @@ final class Transfers implements Workload {
     public void check(SortedMap<String, JsonNode> items) {
         checkTotal(Scenario.TABLE, items.values());
         for (int account = 0; account < ACCOUNTS; account++) {
-            // A lock that is left behind would cancel this.
-            scenario.client
-                    .once(
-                            "TransactGetItems",
-                            "{'TransactItems': [{'Get': {'TableName': '%s', %s}}]}",
-                            Scenario.TABLE,
-                            ItemWrite.key("account-" + account))
-                    .expecting();
+            String read = "{'TransactItems': [{'Get': {'TableName': '%s', %s}}]}"
+                    .formatted(Scenario.TABLE, ItemWrite.key("account-" + account));
+            scenario.world.await(
+                    "the release of all locks",
+                    () -> scenario.client.once("TransactGetItems", read).isSuccess());
         }
     }
 }

@@ -58,15 +58,7 @@ public final class DaxEndpoints {
      * @param self this member
      */
     public DaxEndpoints(Supplier<MemberList> members, Member self, Scheduler scheduler) {
-        this(
-                members,
-                self,
-                scheduler,
-                task -> scheduler
-                        .machine()
-                        .newWaitingThread("dax-endpoints", task)
-                        .start(),
-                InetAddress::getAllByName);
+        this(members, self, scheduler, scheduler.machine().waitingThreads("dax-endpoints"), InetAddress::getAllByName);
     }
 
     DaxEndpoints(Supplier<MemberList> members, Member self, Scheduler scheduler, Executor blocking, Resolver resolver) {

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -166,7 +167,7 @@ final class InvocationQueues {
 
     /** Ends the invocations that have timed out, and the waiting ones that are obsolete or have no instance. */
     void expire() {
-        Map<Pending, SendOutcome> ended = new HashMap<>();
+        Map<Pending, SendOutcome> ended = new LinkedHashMap<>();
         synchronized (this) {
             long now = nowMillis.getAsLong();
             for (Running each : running.values()) {

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.sink.destination.Destination;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
-import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.simulation.sinks.FunctionTables;
+import dev.tepui.storage.model.changelog.Change;
+import dev.tepui.storage.model.table.SinkTarget;
+import dev.tepui.storage.model.table.StreamSink;
+import dev.tepui.storage.model.table.StreamSpecification.ViewType;
+import dev.tepui.storage.model.table.TableSink;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,9 +20,14 @@ class FunctionDestinationsTest {
 
     @Test
     void shouldWaitIfTheSecretNamesAnotherTable() {
-        Table orders = FunctionTables.orders();
+        StreamSink sink = new StreamSink(
+                "handler",
+                new StreamSink.Endpoint(new SinkTarget.Function("handler"), 1, null, "token", null),
+                100,
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY),
+                new StreamSink.RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED));
         Destination destination = new FunctionDestinations(null, tokens("OrdersV2"), "eu-test-1")
-                .open(orders, orders.consumers().sinks().wanted().getFirst());
+                .open(LambdaRecordsTest.ORDERS, new TableSink(sink, 1, TableSink.Status.ACTIVE));
 
         assertThat(destination.send(null, List.of()))
                 .isCompletedWithValue(

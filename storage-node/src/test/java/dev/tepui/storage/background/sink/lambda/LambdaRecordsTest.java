@@ -29,7 +29,7 @@ class LambdaRecordsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Map<String, AttributeValue> ITEM = Map.of("pk", new AttributeValue.S("a"));
     private static final Bytes IMAGE = new Bytes(ItemCodec.encode(new Item(ITEM)));
-    private static final Table ORDERS = new Table(
+    static final Table ORDERS = new Table(
             3,
             "b5a3c9d2-4e0c-4a9b-9f54-1a2b3c4d5e6f",
             new TableDefinition(

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.changelog.Capture;
+import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Images;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.changelog.Progress;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
@@ -29,16 +31,17 @@ import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A group splits while its items are being backfilled into a new index. */
-class SplitBackfillTest {
-    private static final String CAPTURE = "index";
+/** Tests the backfill of existing items while their group splits, changes its leader or is sealed. */
+class BackfillTest {
+    private static final String CAPTURE = Capture.SINK_PREFIX + "one";
 
     /** Collects the changes that it receives. */
     private record CollectingConsumer(List<Change> changes) implements ChangeConsumer {
@@ -66,6 +69,8 @@ class SplitBackfillTest {
 
     private final MachineGroups groups = new MachineGroups(1);
     private final VirtualTime time = new VirtualTime();
+    private final CollectingConsumer consumer = new CollectingConsumer(new ArrayList<>());
+    private final int table = declare();
 
     private int declare() {
         TableDefinition definition = new TableDefinition(
@@ -84,7 +89,7 @@ class SplitBackfillTest {
     }
 
     /** Writes an item and returns its position. */
-    private Bytes put(int table, int id) {
+    private Bytes put(int id) {
         Bytes item = new Bytes(ItemCodec.encode(new Item(Map.of("id", new AttributeValue.S("order-" + id)))));
         Bytes place = KeyCodec.of(groups.catalogue().get("orders")).positionOf(item);
         groups.apply(
@@ -94,33 +99,30 @@ class SplitBackfillTest {
         return place;
     }
 
-    private boolean hasAllItems(int table, int group) {
+    private Captures captures(int group) {
         ReadReply reply = groups.read(group, new Read.GetCaptures(table), true)
                 .toCompletableFuture()
                 .join();
-        return ((ReadReply.CapturesAre) reply)
-                .captures()
-                .find(CAPTURE)
-                .progress()
-                .hasAllItems();
+        return ((ReadReply.CapturesAre) reply).captures();
     }
 
-    @Test
-    void shouldBackfillEachItemOnceWhenThePositionIsInTheNewGroup() {
-        int table = declare();
-        List<Bytes> places = new ArrayList<>();
-        for (int id = 0; id < 40; id++) {
-            places.add(put(table, id));
-        }
-        places.sort(Comparator.naturalOrder());
-        Capture.Spec wish = new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_ALL);
-        groups.apply(0, new Command.CaptureTable(table, 1, List.of(wish)));
+    private Progress progress(int group) {
+        return captures(group).find(CAPTURE).progress();
+    }
+
+    private void beginCapture() {
         groups.apply(
                 0,
-                new Command.RecordItems(table, CAPTURE, new Bytes(new byte[0]), places.subList(0, 30), places.get(29)));
-        groups.split(0, ItemKey.at(table, places.get(20)).hash());
-        CollectingConsumer consumer = new CollectingConsumer(new ArrayList<>());
+                new Command.CaptureTable(
+                        table, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_ALL))));
+    }
 
+    private void recordItems(List<Bytes> places, Bytes throughOrNull) {
+        groups.apply(0, new Command.RecordItems(table, CAPTURE, new Bytes(new byte[0]), places, throughOrNull));
+    }
+
+    /** Delivers for a while, and returns the positions of the delivered items. */
+    private List<Bytes> deliver() {
         new DeliveryScheduler(
                         new DeliveryScheduler.Parts(
                                 groups,
@@ -130,11 +132,68 @@ class SplitBackfillTest {
                         new DeliveryScheduler.Scope(groups::catalogue, of -> List.of(consumer), group -> true))
                 .start();
         time.pass(3_000);
+        return consumer.changes().stream()
+                .map(change -> new KeyCodec.Key(change.hash(), change.key()).position())
+                .toList();
+    }
 
-        assertThat(consumer.changes())
-                .extracting(change -> new KeyCodec.Key(change.hash(), change.key()).position())
-                .containsExactlyElementsOf(places);
-        assertThat(hasAllItems(table, 0)).isTrue();
-        assertThat(hasAllItems(table, 1)).isTrue();
+    @Test
+    void shouldBackfillEachItemOnceWhenThePositionIsInTheNewGroup() {
+        List<Bytes> places = IntStream.range(0, 40).mapToObj(this::put).sorted().toList();
+        beginCapture();
+        recordItems(places.subList(0, 30), places.get(29));
+        groups.split(0, ItemKey.at(table, places.get(20)).hash());
+
+        assertThat(deliver()).isEqualTo(places);
+        assertThat(progress(0).hasAllItems()).isTrue();
+        assertThat(progress(1).hasAllItems()).isTrue();
+    }
+
+    /** The new leader has nothing to deliver, but must still record that. */
+    @Test
+    void shouldFinishWhenAnotherLeaderHasRecordedTheLastItems() {
+        beginCapture();
+        recordItems(List.of(), null);
+
+        assertThat(deliver()).isEmpty();
+        assertThat(progress(0).hasAllItems()).isTrue();
+    }
+
+    @Test
+    void shouldSendItemsThatAFormerLeaderRecordsDuringARead() {
+        List<Bytes> places = Stream.of(put(1), put(2)).sorted().toList();
+        beginCapture();
+        groups.changeReplies(reply -> {
+            if (reply instanceof ReadReply.ChangesAre page
+                    && progress(0).recordedAt().equals(Position.START)) {
+                recordItems(places.subList(0, 1), places.getFirst());
+                return new ReadReply.ChangesAre(page.changes(), page.upTo(), captures(0), 0);
+            }
+            return reply;
+        });
+
+        assertThat(deliver()).isEqualTo(places);
+    }
+
+    /** A restore in place waits for that position before a sink continues with the restored table. */
+    @Test
+    void shouldSaveItsPositionWhenTheTableIsSealedDuringTheBackfill() {
+        put(1);
+        beginCapture();
+        Bytes changed = put(2);
+        groups.apply(0, new Command.SealTable(table, 1));
+
+        assertThat(deliver()).containsExactly(changed);
+        assertThat(progress(0).passed())
+                .isGreaterThan(consumer.changes().getFirst().position());
+    }
+
+    @Test
+    void shouldNotSendASnapshotOfKeysToOtherRegions() {
+        put(1);
+        beginCapture();
+
+        assertThat(deliver()).hasSize(1);
+        assertThat(consumer.changes()).noneMatch(Change::concernsOtherRegions);
     }
 }

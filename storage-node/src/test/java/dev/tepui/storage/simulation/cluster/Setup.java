@@ -1,0 +1,24 @@
+package dev.tepui.storage.simulation.cluster;
+
+import dev.tepui.storage.model.pool.PoolVersion;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What exists at the start of a simulation. Each region has a pool of one cell.
+ *
+ * @param poolVersion the newest version that the members report until they are upgraded
+ * @param variables the environment variables that differ from their defaults
+ */
+public record Setup(int regions, int groups, int poolVersion, Map<String, String> variables) {
+    private static final List<String> NAMES = List.of("us-east-1", "eu-west-1");
+
+    /** One pool of the newest version. */
+    public Setup(int groups, Map<String, String> variables) {
+        this(1, groups, PoolVersion.NEWEST, variables);
+    }
+
+    List<String> regionNames() {
+        return NAMES.subList(0, regions);
+    }
+}
