@@ -230,12 +230,6 @@ public final class StandalonePool implements AutoCloseable {
         return directory.resolve("external-credentials.json").toAbsolutePath();
     }
 
-    /** Requests a restore in place from a backup, as the operator does, and waits until the pool has accepted it. */
-    public void restoreInPlace(String table, String tableId, String backupArn) {
-        String body = "{\"tableId\":\"%s\",\"restoreFrom\":{\"backupArn\":\"%s\"}}".formatted(tableId, backupArn);
-        await(0, "PUT", "/v1/restores/" + table, body);
-    }
-
     /** The complete log of a member. */
     public String log(int index) {
         try {

@@ -1,24 +1,18 @@
 package dev.tepui.e2e.scenario;
 
-import static dev.tepui.e2e.scenario.TwoRegions.HERE;
-import static dev.tepui.e2e.scenario.TwoRegions.THERE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
-import dev.tepui.e2e.SystemTest;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.BackupStatus;
 
 /** A damaged table gets its items back under its own name, while clients keep writing. */
-@ExtendWith(SharedRegions.class)
 class RestoreInPlaceTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int WRITES = 50;
@@ -106,45 +100,5 @@ class RestoreInPlaceTest {
         cluster.remove(backup);
         cluster.delete(name);
         cluster.awaitGone(name);
-    }
-
-    @SystemTest
-    @ClusterTest
-    void shouldRestoreAllRegionsOfAGlobalTable(TwoRegions regions) throws InterruptedException {
-        String table = regions.createGlobalTable("in-place");
-        DynamoDbClient here = regions.client(HERE);
-        DynamoDbClient there = regions.client(THERE);
-        setBalance(here, table, "100");
-        String backup = here.createBackup(create -> create.tableName(table).backupName("good"))
-                .backupDetails()
-                .backupArn();
-        await().atMost(PATIENCE)
-                .until(
-                        () -> here.describeBackup(describe -> describe.backupArn(backup))
-                                .backupDescription()
-                                .backupDetails()
-                                .backupStatus(),
-                        BackupStatus.AVAILABLE::equals);
-        regions.awaitValue(THERE, table, "balance", "100");
-        setBalance(there, table, "0");
-        regions.put(THERE, table, "garbage", "1");
-        regions.awaitEqual(table);
-        long began = System.nanoTime();
-
-        regions.pools()
-                .pool(HERE)
-                .restoreInPlace(table, regions.describe(HERE, table).tableId(), backup);
-
-        awaitBalance(here, table, "100");
-        try (Ledger ledger = new Ledger(here, table)) {
-            awaitBalance(there, table, "100");
-            System.out.println("drill: restore of two regions took " + Duration.ofNanos(System.nanoTime() - began));
-            regions.put(THERE, table, "later", "1");
-            ledger.awaitMore(WRITES);
-            ledger.stop();
-            ledger.assertNothingLost();
-        }
-        assertThat(regions.awaitEqual(table)).containsKey("later").doesNotContainKey("garbage");
-        assertThat(balance(here, table)).isEqualTo("100");
     }
 }

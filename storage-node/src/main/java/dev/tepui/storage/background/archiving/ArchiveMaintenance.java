@@ -44,11 +44,11 @@ public final class ArchiveMaintenance {
     private final Map<ArchiveTask, StoreFailure> storeFailures = new ConcurrentHashMap<>();
 
     /** Creates the tasks that need an object store. */
-    static ArchiveMaintenance ofStore(ArchiveContext parts, Disk disk, PoolStateWriter states) {
+    static ArchiveMaintenance ofStore(ArchiveContext parts, ScratchSpace.Factory scratch, PoolStateWriter states) {
         return new ArchiveMaintenance(
                 parts,
                 List.of(
-                        new BackupFinalizer(parts, disk.scratch()),
+                        new BackupFinalizer(parts, scratch),
                         new BackupDescriptionSync(parts),
                         new BackupInspector(parts),
                         states,

@@ -39,7 +39,7 @@ public final class ArchiveWork implements AutoCloseable {
         states = new PoolStateWriter(parts, urgency);
         // Runs even without an object store, because changes retained for archives must not fill the disk.
         diskTasks = new ArchiveMaintenance(parts, List.of(new ArchiveBacklogLimiter(parts, disk)));
-        storeTasks = ArchiveMaintenance.ofStore(parts, disk, states);
+        storeTasks = ArchiveMaintenance.ofStore(parts, disk.scratch(), states);
         poolCheck = new PeriodicTask("archive-pool-check", RETRY_MILLIS, parts.scheduler(), this::verifyPoolIfDue)
                 .withDelay(() -> isPoolVerified ? RETRY_MILLIS : POLL_MILLIS)
                 .withRetryDelay(RETRY_MILLIS);

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.archiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.archive.file.MemoryScratch;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -12,8 +13,8 @@ class ArchiveMaintenanceTest {
 
     @Test
     void shouldReportAPersistentFailureToWriteThePoolState() {
-        ArchiveMaintenance chores =
-                ArchiveMaintenance.ofStore(world.parts(), new PoolStateWriter(world.parts(60_000), world.urgency));
+        ArchiveMaintenance chores = ArchiveMaintenance.ofStore(
+                world.parts(), MemoryScratch::new, new PoolStateWriter(world.parts(60_000), world.urgency));
         chores.start();
         world.time.pass(30_000);
         world.store.failWith(new ObjectStoreException(ObjectStoreException.Kind.DENIED, "too many versions", null));

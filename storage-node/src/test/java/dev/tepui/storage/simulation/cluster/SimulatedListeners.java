@@ -21,6 +21,7 @@ import dev.tepui.storage.node.admin.AdminResponse;
 import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
@@ -72,8 +73,15 @@ final class SimulatedListeners implements Listeners {
         if (fenceOrNull != null) {
             headers.add("Tepui-Fencing-Token", fenceOrNull);
         }
+        QueryStringDecoder uri = new QueryStringDecoder(path);
         AdminCall call = new AdminCall(
-                method, path, headers, name -> null, () -> CompletableFuture.completedFuture(Buffer.buffer(json)));
+                method,
+                uri.path(),
+                headers,
+                name -> uri.parameters().containsKey(name)
+                        ? uri.parameters().get(name).getFirst()
+                        : null,
+                () -> CompletableFuture.completedFuture(Buffer.buffer(json)));
         return admin.routes().respond(call, admin.guard().poolId().get().isPresent());
     }
 

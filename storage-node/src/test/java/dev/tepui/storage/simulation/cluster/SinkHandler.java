@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 public final class SinkHandler {
     boolean isDown;
     private final List<List<JsonNode>> invocations = new ArrayList<>();
+    private final List<JsonNode> events = new ArrayList<>();
     private final List<JsonNode> records = new ArrayList<>();
     private final List<JsonNode> deadLetters = new ArrayList<>();
     private Predicate<JsonNode> isPoison = record -> false;
@@ -38,8 +39,10 @@ public final class SinkHandler {
         isDown = down;
     }
 
-    /** Handles the records of CloudEvents, and returns the HTTP status. */
-    int accept(List<JsonNode> batch, boolean areDeadLetters) {
+    /** Handles CloudEvents, and returns the HTTP status. */
+    int accept(List<JsonNode> cloudEvents, boolean areDeadLetters) {
+        List<JsonNode> batch =
+                cloudEvents.stream().map(event -> event.get("data")).toList();
         if (batch.size() > eventsMax) {
             return 413;
         }
@@ -48,6 +51,7 @@ public final class SinkHandler {
         } else if (batch.stream().anyMatch(isPoison)) {
             return 422;
         }
+        events.addAll(cloudEvents);
         records.addAll(batch);
         return 204;
     }
@@ -82,6 +86,11 @@ public final class SinkHandler {
         return records.stream()
                 .filter(record -> ids.add(record.get("eventID").asText()))
                 .toList();
+    }
+
+    /** Returns the CloudEvents that it has accepted. */
+    public List<JsonNode> events() {
+        return events;
     }
 
     public List<JsonNode> deadLetters() {

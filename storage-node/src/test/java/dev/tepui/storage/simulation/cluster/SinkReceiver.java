@@ -77,7 +77,7 @@ public final class SinkReceiver {
                     : new Poster.Response(200, null, null, new Bytes(response));
         }
         return new Poster.Response(
-                handler.accept(body.findValues("data"), url.getPath().equals("/letters")), null);
+                handler.accept(body.findParents("data"), url.getPath().equals("/letters")), null);
     }
 
     void startInstances(SimulatedProcess member, RuntimeApiServer.Parts functions) {

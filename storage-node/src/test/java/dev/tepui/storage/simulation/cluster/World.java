@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -81,6 +82,21 @@ public final class World {
             loop.pause(Math.min(50L * polls, POLL_MAX_MILLIS));
         }
         throw new AssertionError("timed out waiting for " + goal);
+    }
+
+    /** Loses all messages in some directions between members. Returns what ends that. */
+    public Runnable partition(BiPredicate<SimulatedMember, SimulatedMember> isBlocked) {
+        List<Links.Link> blocked = members().stream()
+                .flatMap(from -> members().stream()
+                        .filter(to -> to != from && isBlocked.test(from, to))
+                        .map(to -> new Links.Link(from.host(), to.host())))
+                .toList();
+        blocked.forEach(links::block);
+        return () -> blocked.forEach(links::unblock);
+    }
+
+    public Runnable partitionRegions() {
+        return partition((from, to) -> from.pool() != to.pool());
     }
 
     /** Whether a job may rightly have failed, because members have crashed twice while they ran it. */

@@ -22,6 +22,7 @@ import java.util.random.RandomGenerator;
 
 /** A simulated group log with two replicas: one that has applied all of it, and one that lags. */
 public final class LoggedGroup {
+    private final Shard shard;
     private final RandomGenerator random;
     private final List<StateMachine.Entry> log = new ArrayList<>();
 
@@ -29,14 +30,15 @@ public final class LoggedGroup {
     private long begin;
 
     private final GroupStateMachine behind;
-    private final MemoryStore store;
-    private final GroupStateMachine leader;
+    private MemoryStore store;
+    private GroupStateMachine leader;
 
     LoggedGroup(Shard shard, RandomGenerator random) {
         this(shard, random, new MemoryStore());
     }
 
     private LoggedGroup(Shard shard, RandomGenerator random, MemoryStore store) {
+        this.shard = shard;
         this.random = random;
         this.store = store;
         this.behind = new GroupStateMachine(shard, store.crashed());
@@ -84,6 +86,15 @@ public final class LoggedGroup {
         behind.beginEpoch(plan);
         begin = leader.beginEpoch(plan).index();
         log.clear();
+    }
+
+    /** Discards unflushed state and replays the log from there. */
+    public void crash() {
+        store = store.crashed();
+        leader = new GroupStateMachine(shard, store);
+        for (long index = leader.applied().index(); index < last(); index++) {
+            leader.apply(List.of(after(index)));
+        }
     }
 
     /** Installs a snapshot on the lagging replica, using a new directory under {@code parent}. */

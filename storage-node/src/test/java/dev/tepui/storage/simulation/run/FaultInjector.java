@@ -3,14 +3,12 @@ package dev.tepui.storage.simulation.run;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.kernel.EventLoop;
-import dev.tepui.storage.simulation.kernel.Links;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiPredicate;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -87,9 +85,10 @@ final class FaultInjector {
                 member.pool().groups().depose(member.address());
                 yield () -> {};
             }
-            case ISOLATION -> partition((from, to) -> from == member || to == member);
-            case ONE_WAY_PARTITION -> partition((from, to) -> (from == member || to == member) && loop.chance(0.4));
-            case REGION_PARTITION -> partition((from, to) -> from.pool() != to.pool());
+            case ISOLATION -> world.partition((from, to) -> from == member || to == member);
+            case ONE_WAY_PARTITION ->
+                world.partition((from, to) -> (from == member || to == member) && loop.chance(0.4));
+            case REGION_PARTITION -> world.partitionRegions();
             case LATE_MESSAGES -> degrade(share -> world.links().delay(share / 10));
             case DUPLICATED_MESSAGES -> degrade(share -> world.links().duplicate(share / 5));
             case LOST_MESSAGES -> degrade(share -> world.links().lose(share / 10));
@@ -115,16 +114,6 @@ final class FaultInjector {
         members.forEach(member -> loop.reach(Situation.MEMBER_CRASHED));
         members.forEach(SimulatedMember::crash);
         return () -> members.forEach(SimulatedMember::start);
-    }
-
-    private Runnable partition(BiPredicate<SimulatedMember, SimulatedMember> isBlocked) {
-        List<Links.Link> links = world.members().stream()
-                .flatMap(from -> world.members().stream()
-                        .filter(to -> to != from && isBlocked.test(from, to))
-                        .map(to -> new Links.Link(from.host(), to.host())))
-                .toList();
-        links.forEach(world.links()::block);
-        return () -> links.forEach(world.links()::unblock);
     }
 
     private Runnable degrade(DoubleConsumer share) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Implements {@code make simulate}. CONTRIBUTING.md describes the variables. */
 public final class Simulate {
     /** After this many runs, every {@link Situation} must have been reached. */
-    static final int LONG_RUN = 100;
+    static final int LONG_RUN = 1_000;
 
     private static final Path TRACE = Path.of("target", "simulation.trace");
 

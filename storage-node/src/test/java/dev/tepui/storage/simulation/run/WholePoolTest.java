@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the simulation of a whole pool for about a minute, and with {@code SLOW=1} for half an hour. */
 @Timeout(value = 90, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WholePoolTest {
-    private static final int RUNS = Boolean.getBoolean("tepui.slow") ? 600 : 6;
+    private static final int RUNS = Boolean.getBoolean("tepui.slow") ? 2_000 : 12;
 
     @TempDir
     private Path directory;

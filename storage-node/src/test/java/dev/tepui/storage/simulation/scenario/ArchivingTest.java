@@ -6,6 +6,7 @@ import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.World;
+import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,6 +28,7 @@ class ArchivingTest {
 
     private World world;
     private Tables tables;
+    private Recovery recovery;
     private Client client;
 
     @Test
@@ -94,7 +96,7 @@ class ArchivingTest {
             assertThat(now()).isLessThan(before + 10);
             Response backups = client.once("ListBackups", "{'BackupType': 'SYSTEM'}");
             assertThat(backups.text("/BackupSummaries/0/BackupName")).isEqualTo("orders$DeletedTableBackup");
-            tables.restore(backups.text("/BackupSummaries/0/BackupArn"), "copy");
+            recovery.restore(backups.text("/BackupSummaries/0/BackupArn"), "copy");
             assertThat(tables.consume("copy")).containsOnlyKeys(written.values());
         });
     }
@@ -119,8 +121,9 @@ class ArchivingTest {
             world = started;
             client = world.pools().getFirst().client();
             tables = new Tables(world, world.pools().getFirst());
+            recovery = new Recovery(world, world.pools().getFirst());
             tables.create(TABLE);
-            tables.enableRecovery(TABLE);
+            recovery.enable(TABLE);
             world.loop().pause(4_000);
             script.run();
         });
@@ -141,13 +144,13 @@ class ArchivingTest {
     }
 
     private void checkRestore(long second) {
-        tables.restore(TABLE, second, "copy");
+        recovery.restore(TABLE, second, "copy");
         assertThat(tables.consume("copy").keySet())
                 .containsExactlyInAnyOrderElementsOf(written.headMap(second).values());
     }
 
     private long window(String end) {
-        return tables.recoveryWindow(TABLE).path(end + "RestorableDateTime").asLong();
+        return recovery.window(TABLE).path(end + "RestorableDateTime").asLong();
     }
 
     private String failure() {

@@ -19,11 +19,6 @@ final class Indexes implements Workload {
         this.scenario = scenario;
     }
 
-    static String definition(String name, String key, String projection) {
-        return "{'IndexName': '%s', 'KeySchema': [%s], 'Projection': {'ProjectionType': '%s'}}"
-                .formatted(name, Tables.key(key, "HASH"), projection);
-    }
-
     @Override
     public void prepare() {
         for (int left = scenario.loop.random().nextInt(INDEXES_MAX); left > 0; left--) {
@@ -53,7 +48,7 @@ final class Indexes implements Workload {
         } else {
             kinds.put(name, "GlobalSecondary");
             String key = scenario.loop.pick(List.of("g", "v"));
-            String index = definition(name, key, scenario.loop.pick(List.of("ALL", "KEYS_ONLY")));
+            String index = Tables.index(name, key, scenario.loop.pick(List.of("ALL", "KEYS_ONLY")));
             update(
                     name,
                     "'AttributeDefinitions': [%s], 'GlobalSecondaryIndexUpdates': [{'Create': %s}]"

@@ -51,7 +51,7 @@ final class RecoveryPoints implements Workload {
     }
 
     private JsonNode window() {
-        return scenario.tables.recoveryWindow(Scenario.TABLE);
+        return scenario.recovery.window(Scenario.TABLE);
     }
 
     private void restore(long second) {
@@ -63,8 +63,8 @@ final class RecoveryPoints implements Workload {
             }
             scenario.loop.reach(Situation.EXPORT_IMPORTED);
         } else {
-            scenario.tables.restore(Scenario.TABLE, second, copy);
-            if (!scenario.tables.awaitRestore(copy)) {
+            scenario.recovery.restore(Scenario.TABLE, second, copy);
+            if (!scenario.recovery.awaitRestore(copy)) {
                 return;
             }
             scenario.loop.reach(Situation.POINT_IN_TIME_RESTORED);

@@ -56,7 +56,7 @@ final class Regions implements Workload {
             scenario.tables.enableExpiry(TABLE);
         }
         if (!scenario.has(Feature.UPGRADE) && scenario.loop.chance(0.5)) {
-            addReplica(TABLE);
+            scenario.tables.addReplica(TABLE, other());
         }
     }
 
@@ -70,10 +70,10 @@ final class Regions implements Workload {
         CompletableFuture<Void> shared = scenario.loop.main().spawn("replica", () -> {
             if (sharesItems) {
                 scenario.pauseRandomly();
-                scenario.changeDefinition(() -> addReplica(Scenario.TABLE));
+                scenario.changeDefinition(() -> scenario.tables.addReplica(Scenario.TABLE, other()));
             }
         });
-        addReplica(TABLE);
+        scenario.tables.addReplica(TABLE, other());
         write(other().client());
         here.join();
         if (scenario.loop.chance(0.5)) {
@@ -82,24 +82,13 @@ final class Regions implements Workload {
         shared.join();
     }
 
-    private void addReplica(String table) {
-        scenario.world.await("the replica of " + table, () -> {
-            JsonNode replica = scenario.tables.describe(table).body().at("/Table/Replicas/0");
-            if (replica.isMissingNode()) {
-                updateReplicas(scenario.pool, table, "Create", other());
-            }
-            return replica.path("ReplicaStatus").asText().equals("ACTIVE");
-        });
-        tables(other()).awaitActive(table);
-    }
-
     private void leave(SimulatedPool pool) {
         hasLeft = true;
         scenario.world.await("the regions to separate", () -> {
             if (replicaStatus(pool).equals("ACTIVE")) {
                 pool.client()
                         .once("UpdateTable", "{'TableName': '%s', 'DisassociationProtectionEnabled': false}", TABLE);
-                updateReplicas(pool, TABLE, "Disassociate", pool);
+                tables(pool).updateReplicas(TABLE, "Disassociate", pool);
             }
             return scenario.world.pools().stream()
                     .allMatch(each -> replicaStatus(each).isEmpty());
@@ -109,16 +98,6 @@ final class Regions implements Workload {
 
     private String replicaStatus(SimulatedPool pool) {
         return tables(pool).describe(TABLE).text("/Table/Replicas/0/ReplicaStatus");
-    }
-
-    private static void updateReplicas(SimulatedPool pool, String table, String action, SimulatedPool of) {
-        pool.client()
-                .once(
-                        "UpdateTable",
-                        "{'TableName': '%s', 'ReplicaUpdates': [{'%s': {'RegionName': '%s'}}]}",
-                        table,
-                        action,
-                        of.region());
     }
 
     private SimulatedPool other() {
@@ -171,9 +150,7 @@ final class Regions implements Workload {
     @Override
     public void check(SortedMap<String, JsonNode> shared) {
         if (!hasLeft) {
-            scenario.world.await(
-                    "the regions to converge",
-                    () -> scenario.tables.scan(TABLE).equals(tables(other()).scan(TABLE)));
+            scenario.tables.awaitEqual(TABLE, other());
         }
         for (SimulatedPool pool : scenario.world.pools()) {
             checkLastWrites(scenario.world.await(
@@ -183,9 +160,7 @@ final class Regions implements Workload {
             tables(pool).checkIndexes(TABLE);
         }
         if (sharesItems) {
-            scenario.world.await(
-                    "the replica of the shared table",
-                    () -> tables(other()).scan(Scenario.TABLE).equals(shared));
+            scenario.tables.awaitEqual(Scenario.TABLE, other());
             tables(other()).checkIndexes(Scenario.TABLE);
         }
         scenario.loop.reach(Situation.REGIONS_CONVERGED);

@@ -1,19 +1,24 @@
 package dev.tepui.storage.simulation.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;
+import java.util.SortedMap;
 
-/** Returns a table to a backup under its own name. Writes after the switch stay. */
+/** Returns a table to a backup under its own name. Writes after the switch stay, and other regions follow. */
 final class RestoresInPlace implements Workload {
     private static final String TABLE = "in-place";
 
     private final Scenario scenario;
     private final Ledger ledger;
+    private final boolean isGlobal;
 
     RestoresInPlace(Scenario scenario) {
         this.scenario = scenario;
         ledger = new Ledger(scenario, TABLE);
+        isGlobal = scenario.has(Feature.REGIONS) && scenario.loop.chance(0.5);
     }
 
     @Override
@@ -24,12 +29,15 @@ final class RestoresInPlace implements Workload {
     @Override
     public void run() {
         scenario.requireVersion(PoolVersion.DISASTER_RECOVERY);
+        if (isGlobal) {
+            scenario.tables.addReplica(TABLE, scenario.world.pools().getLast());
+        }
         scenario.repeat(() -> {
             ledger.addSome();
             Set<String> backedUp = ledger.acknowledged();
-            String backup = Backups.create(scenario, TABLE);
+            String backup = scenario.recovery.backUp(TABLE);
             ledger.addSome();
-            if (restore(backup)) {
+            if (scenario.recovery.restoreInPlace(TABLE, "'backupArn': '" + backup + "'")) {
                 ledger.resetTo(backedUp);
                 scenario.loop.reach(Situation.RESTORED_IN_PLACE);
             }
@@ -38,24 +46,13 @@ final class RestoresInPlace implements Workload {
         });
     }
 
-    /** Repeats the request until the ID changes, as the operator does. Returns false if the restore has failed. */
-    private boolean restore(String backup) {
-        String id = tableId();
-        String path = "/v1/restores/" + TABLE;
-        String request = "{\"tableId\": \"%s\", \"restoreFrom\": {\"backupArn\": \"%s\"}}".formatted(id, backup);
-        scenario.world.await(
-                "the switch of " + TABLE,
-                () -> scenario.pool
-                                        .change("PUT", path, request)
-                                        .text("/message")
-                                        .contains("Members crashed twice")
-                                && scenario.world.hasCrashedRepeatedly()
-                        || !tableId().equals(id));
-        return !tableId().equals(id);
-    }
-
-    /** DescribeTable would be eventually consistent. */
-    private String tableId() {
-        return scenario.tables.state(TABLE).get("id").asText();
+    @Override
+    public void check(SortedMap<String, JsonNode> items) {
+        if (isGlobal) {
+            SimulatedPool other = scenario.world.pools().getLast();
+            scenario.tables.awaitEqual(TABLE, other);
+            new Tables(scenario.world, other).checkIndexes(TABLE);
+        }
+        ledger.check();
     }
 }

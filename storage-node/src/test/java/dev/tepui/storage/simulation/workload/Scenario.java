@@ -33,6 +33,7 @@ public final class Scenario {
     final SimulatedPool pool;
     final Client client;
     final Tables tables;
+    final Recovery recovery;
     final History history = new History();
 
     /** The tables that have point-in-time recovery, unless they are being deleted or created. */
@@ -55,6 +56,7 @@ public final class Scenario {
         pool = world.pools().getFirst();
         client = pool.client();
         tables = new Tables(world, pool);
+        recovery = new Recovery(world, pool);
     }
 
     /** Creates the tables. */
@@ -137,7 +139,7 @@ public final class Scenario {
     void createTable(String table, String members) {
         boolean isIndexed = mayUse(Feature.INDEXES);
         String stream = mayUse(Feature.STREAMS) ? ", " + StreamReplay.SPECIFICATION : "";
-        String index = isIndexed ? ", 'GlobalSecondaryIndexes': [" + Indexes.definition("by-g", "g", "ALL") + "]" : "";
+        String index = isIndexed ? ", 'GlobalSecondaryIndexes': [" + Tables.index("by-g", "g", "ALL") + "]" : "";
         String attribute = Tables.attribute("g");
         boolean needsAttribute = isIndexed && !members.contains(attribute);
         tables.create(
@@ -151,7 +153,7 @@ public final class Scenario {
     }
 
     void enableRecovery(String table) {
-        tables.enableRecovery(table);
+        recovery.enable(table);
         recoverable.add(table);
     }
 

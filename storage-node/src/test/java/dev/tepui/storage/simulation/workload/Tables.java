@@ -37,8 +37,13 @@ public final class Tables {
                 .replace(key("pk", "HASH"), key("pk", "HASH") + ", " + key("sk", "RANGE"));
     }
 
-    static String attribute(String name) {
+    public static String attribute(String name) {
         return "{'AttributeName': '" + name + "', 'AttributeType': 'S'}";
+    }
+
+    public static String index(String name, String key, String projection) {
+        return "{'IndexName': '%s', 'KeySchema': [%s], 'Projection': {'ProjectionType': '%s'}}"
+                .formatted(name, key(key, "HASH"), projection);
     }
 
     static String key(String name, String type) {
@@ -60,14 +65,7 @@ public final class Tables {
         awaitActive(table);
     }
 
-    public void enableRecovery(String table) {
-        change(
-                "UpdateContinuousBackups",
-                "{'TableName': '%s', 'PointInTimeRecoverySpecification': {'PointInTimeRecoveryEnabled': true}}"
-                        .formatted(table));
-    }
-
-    Response describe(String table) {
+    public Response describe(String table) {
         return client.persistently("DescribeTable", "{'TableName': '%s'}", table)
                 .expecting("ResourceNotFoundException");
     }
@@ -95,8 +93,38 @@ public final class Tables {
         });
     }
 
+    /** Adds a replica in another region, and waits until both serve. */
+    public void addReplica(String table, SimulatedPool other) {
+        world.await("the replica of " + table, () -> {
+            JsonNode replica = describe(table).body().at("/Table/Replicas/0");
+            if (replica.isMissingNode()) {
+                updateReplicas(table, "Create", other);
+            }
+            return replica.path("ReplicaStatus").asText().equals("ACTIVE");
+        });
+        new Tables(world, other).awaitActive(table);
+    }
+
+    /** Sends one request, which may be rejected. */
+    public Response updateReplicas(String table, String action, SimulatedPool of) {
+        return client.once(
+                "UpdateTable",
+                "{'TableName': '%s', 'ReplicaUpdates': [{'%s': {'RegionName': '%s'}}]}",
+                table,
+                action,
+                of.region());
+    }
+
+    /** Waits until a table has the same items in another region, and returns them. */
+    public SortedMap<String, JsonNode> awaitEqual(String table, SimulatedPool other) {
+        return world.await(
+                "the regions of " + table + " to converge",
+                () -> scan(table),
+                items -> new Tables(world, other).scan(table).equals(items));
+    }
+
     /** Lets items expire by their attribute {@code expires}. */
-    void enableExpiry(String table) {
+    public void enableExpiry(String table) {
         world.await("the time to live of " + table, () -> {
             client.persistently(
                     "UpdateTimeToLive",
@@ -106,33 +134,6 @@ public final class Tables {
                     .text("/TimeToLiveDescription/TimeToLiveStatus")
                     .equals("ENABLED");
         });
-    }
-
-    /** Returns the description of a table's recovery window. */
-    public JsonNode recoveryWindow(String table) {
-        return client.persistently("DescribeContinuousBackups", "{'TableName': '%s'}", table)
-                .expecting()
-                .body()
-                .at("/ContinuousBackupsDescription/PointInTimeRecoveryDescription");
-    }
-
-    /** Starts to restore a table to an epoch second, as a new table. */
-    public void restore(String table, long second, String copy) {
-        change(
-                "RestoreTableToPointInTime",
-                "{'SourceTableName': '%s', 'TargetTableName': '%s', 'RestoreDateTime': %d}"
-                        .formatted(table, copy, second),
-                "TableAlreadyExistsException",
-                "TableInUseException");
-    }
-
-    /** Starts to restore a backup as a new table. */
-    public void restore(String backupArn, String copy) {
-        change(
-                "RestoreTableFromBackup",
-                "{'BackupArn': '%s', 'TargetTableName': '%s'}".formatted(backupArn, copy),
-                "TableAlreadyExistsException",
-                "TableInUseException");
     }
 
     /** Deletes a table as soon as no other work needs it. */
@@ -171,20 +172,10 @@ public final class Tables {
     }
 
     /** Waits until all indexes of a table are active and agree with its items. */
-    void checkIndexes(String table) {
+    public void checkIndexes(String table) {
         world.await(
                 "the indexes of " + table + " to agree with its items",
                 () -> new IndexCheck(this, client, table).holds());
-    }
-
-    /** Waits for a restore. Returns false if it has failed after crashes, which deletes the table. */
-    boolean awaitRestore(String table) {
-        return world.await(
-                        "the restore of " + table,
-                        () -> describe(table),
-                        described -> described.text("/Table/TableStatus").equals("ACTIVE")
-                                || !described.isSuccess() && world.hasCrashedRepeatedly())
-                .isSuccess();
     }
 
     /** Checks a restored copy in itself, deletes it, and returns its items. */

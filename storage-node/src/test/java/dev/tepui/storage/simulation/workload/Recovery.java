@@ -1,0 +1,113 @@
+package dev.tepui.storage.simulation.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.simulation.cluster.Client;
+import dev.tepui.storage.simulation.cluster.Response;
+import dev.tepui.storage.simulation.cluster.SimulatedPool;
+import dev.tepui.storage.simulation.cluster.World;
+
+/** Backs up and restores the tables of one pool. Every method blocks. */
+public final class Recovery {
+    private final World world;
+    private final SimulatedPool pool;
+    private final Client client;
+    private final Tables tables;
+
+    public Recovery(World world, SimulatedPool pool) {
+        this.world = world;
+        this.pool = pool;
+        client = pool.client();
+        tables = new Tables(world, pool);
+    }
+
+    /** Returns the ARN of a complete backup. */
+    public String backUp(String table) {
+        String arn = world.await(
+                        "a backup of " + table + " to begin",
+                        () -> client.persistently("CreateBackup", "{'TableName': '%s', 'BackupName': 'backup'}", table)
+                                .expecting(
+                                        "TableInUseException",
+                                        "BackupInUseException",
+                                        "ContinuousBackupsUnavailableException"),
+                        Response::isSuccess)
+                .text("/BackupDetails/BackupArn");
+        world.await(
+                "the backup " + arn,
+                () -> describeBackup(arn)
+                        .at("/BackupDetails/BackupStatus")
+                        .asText()
+                        .equals("AVAILABLE"));
+        return arn;
+    }
+
+    JsonNode describeBackup(String arn) {
+        return client.persistently("DescribeBackup", "{'BackupArn': '%s'}", arn)
+                .expecting()
+                .body()
+                .get("BackupDescription");
+    }
+
+    /**
+     * Repeats the request until the table's ID changes, as the operator does. Returns false if the restore has failed
+     * after crashes.
+     *
+     * @param source the members of {@code restoreFrom}
+     */
+    public boolean restoreInPlace(String table, String source) {
+        JsonNode id = tables.state(table).get("id");
+        String request =
+                "{'tableId': %s, 'restoreFrom': {%s}}".formatted(id, source).replace('\'', '"');
+        world.await(
+                "the switch of " + table,
+                () -> pool.change("PUT", "/v1/restores/" + table, request)
+                                        .text("/message")
+                                        .contains("crashed twice")
+                                && world.hasCrashedRepeatedly()
+                        || !tables.state(table).get("id").equals(id));
+        return !tables.state(table).get("id").equals(id);
+    }
+
+    public void enable(String table) {
+        tables.change(
+                "UpdateContinuousBackups",
+                "{'TableName': '%s', 'PointInTimeRecoverySpecification': {'PointInTimeRecoveryEnabled': true}}"
+                        .formatted(table));
+    }
+
+    /** Returns the description of a table's recovery window. */
+    public JsonNode window(String table) {
+        return client.persistently("DescribeContinuousBackups", "{'TableName': '%s'}", table)
+                .expecting()
+                .body()
+                .at("/ContinuousBackupsDescription/PointInTimeRecoveryDescription");
+    }
+
+    /** Starts to restore a table to an epoch second, as a new table. */
+    public void restore(String table, long second, String copy) {
+        tables.change(
+                "RestoreTableToPointInTime",
+                "{'SourceTableName': '%s', 'TargetTableName': '%s', 'RestoreDateTime': %d}"
+                        .formatted(table, copy, second),
+                "TableAlreadyExistsException",
+                "TableInUseException");
+    }
+
+    /** Starts to restore a backup as a new table. */
+    public void restore(String backupArn, String copy) {
+        tables.change(
+                "RestoreTableFromBackup",
+                "{'BackupArn': '%s', 'TargetTableName': '%s'}".formatted(backupArn, copy),
+                "TableAlreadyExistsException",
+                "TableInUseException");
+    }
+
+    /** Waits for a restore. Returns false if it has failed after crashes, which deletes the table. */
+    boolean awaitRestore(String table) {
+        return world.await(
+                        "the restore of " + table,
+                        () -> tables.describe(table),
+                        described -> described.text("/Table/TableStatus").equals("ACTIVE")
+                                || !described.isSuccess() && world.hasCrashedRepeatedly())
+                .isSuccess();
+    }
+}
