@@ -68,7 +68,7 @@ import java.util.concurrent.TimeUnit;
  * on the adapters.
  *
  * <p>Startup order: data directory, store, consensus, router, admin port (probes respond from here on), membership, and
- * the API port once every local replica runs.
+ * the API port once every local replica runs and the catalogue has caught up.
  *
  * <p>At shutdown, the node reports not ready, transfers leadership, accepts new connections until no more clients are
  * routed to it, drains API connections, and archives the last writes if the pool is losing quorum. It then closes
@@ -371,6 +371,7 @@ public final class Node implements AutoCloseable {
         membership
                 .complete()
                 .thenCompose(ignored -> ports.openToRegions())
+                .thenCompose(ignored -> pool.awaitCatalogue())
                 .thenCompose(ignored -> extension.prepare())
                 .thenCompose(ignored -> ports.openToClients())
                 .whenComplete((opened, failure) -> {

@@ -41,6 +41,7 @@ import dev.tepui.storage.task.Machine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 
@@ -50,6 +51,8 @@ import java.util.function.BooleanSupplier;
  * threads once no more requests arrive.
  */
 public final class PoolMember implements AutoCloseable {
+    private static final long CATALOGUE_WAIT_MILLIS = 5_000;
+
     private static final int READ_THREADS = 4;
     private static final int READS_WAITING_MAX = 1_024;
 
@@ -274,6 +277,16 @@ public final class PoolMember implements AutoCloseable {
         clock.start();
         resourcePressure.start();
         loads.start();
+    }
+
+    /**
+     * Completes when this member's catalogue has caught up, or after a few seconds without a quorum. Until then it is
+     * that of the last flush, with tables, policies and a pool version of any age.
+     */
+    public CompletionStage<Void> awaitCatalogue() {
+        return tables().latest()
+                .handle((latest, unavailable) -> (Void) null)
+                .acceptEither(parts.scheduler().after(CATALOGUE_WAIT_MILLIS), ended -> {});
     }
 
     /** Returns the readiness of this node's replicas, and updates which local groups serve reads. */

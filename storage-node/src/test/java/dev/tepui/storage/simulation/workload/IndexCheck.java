@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 record IndexCheck(Tables tables, Client client, String table) {
     /** Returns false if an index is not active, or differs. It may then still catch up. */
     boolean holds() {
-        JsonNode description = tables.describe(table).expecting().body().get("Table");
-        if (!description.findValuesAsText("IndexStatus").stream().allMatch("ACTIVE"::equals)) {
+        JsonNode description = tables.describeCurrent(table);
+        if (description.isMissingNode()
+                || !description.findValuesAsText("IndexStatus").stream().allMatch("ACTIVE"::equals)) {
             return false;
         }
         if (description.findValue("IndexName") == null) {

@@ -73,7 +73,19 @@ public final class Tables {
     public void awaitActive(String table) {
         world.await(
                 "the table " + table,
-                () -> describe(table).text("/Table/TableStatus").equals("ACTIVE"));
+                () -> describeCurrent(table).path("TableStatus").asText().equals("ACTIVE"));
+    }
+
+    /**
+     * Returns a missing node if a member has described a predecessor, because DescribeTable is eventually consistent.
+     */
+    JsonNode describeCurrent(String table) {
+        JsonNode description = describe(table).body().path("Table");
+        boolean isCurrent = !description.isMissingNode()
+                && description
+                        .get("TableId")
+                        .equals(pool.read("/v1/tables/" + table).body().get("id"));
+        return isCurrent ? description : MissingNode.getInstance();
     }
 
     /** Returns what the operator sees of a table. */
