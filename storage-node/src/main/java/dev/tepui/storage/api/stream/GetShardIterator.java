@@ -62,7 +62,7 @@ final class GetShardIterator implements Operation {
         Position oldest = start(TRIM_HORIZON, null, shard, kept);
         TimestampSearch.Target target = new TimestampSearch.Target(millis, start(LATEST, null, shard, kept));
         return new TimestampSearch(call.reads(streams.groups()))
-                .advance(iterator(found, shard, oldest).searching(oldest, target), true);
+                .begin(iterator(found, shard, oldest).searching(oldest, target));
     }
 
     private ShardIterator iterator(StreamLookup.Found found, StreamShard shard, Position after) {

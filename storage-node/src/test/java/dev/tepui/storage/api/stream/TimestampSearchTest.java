@@ -15,6 +15,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.wire.json.SequenceNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,7 @@ class TimestampSearchTest {
     void shouldFindTheFirstRecordThatIsNotEarlier() {
         int continued = 0;
         for (int round = 0; round < 2_000; round++) {
-            Log log = new Log();
+            Log log = new Log(ENTRIES);
             Position until = Position.endOf(random.nextInt(ENTRIES + 1));
             long millis = random.nextInt(ENTRIES + 10) * 1_000L + (random.nextBoolean() ? 0 : random.nextInt(1_000));
             ShardIterator iterator = start(millis, until);
@@ -55,9 +56,34 @@ class TimestampSearchTest {
         assertThat(continued).isGreaterThan(1_000);
     }
 
+    /** The log covers more than five hours, and reading it in order would take up to 300 pages. */
+    @Test
+    void shouldFindATimeInALongLogWithFewReads() {
+        int entries = 20_000;
+        Log log = new Log(entries);
+        log.lags = false;
+        TimestampSearch search = new TimestampSearch(new MeteredReads(log, ReadMemoryAllowance.UNLIMITED), 100, 8);
+        for (int round = 0; round < 50; round++) {
+            long millis = random.nextInt(entries - 100) * 1_000L;
+            log.reads = 0;
+
+            ShardIterator found = search.begin(start(millis, Position.endOf(entries)))
+                    .toCompletableFuture()
+                    .join();
+
+            Change first = log.shown().stream()
+                    .filter(change -> change.atMillis() >= millis)
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(found.after()).isEqualTo(SequenceNumber.before(first.position()));
+            assertThat(found.target()).isNull();
+            assertThat(log.reads).isLessThan(16);
+        }
+    }
+
     @Test
     void shouldPassTrimmedRecordsOnlyIfAllowed() {
-        Log log = new Log();
+        Log log = new Log(ENTRIES);
         log.trimmed = Position.endOf(10);
         ShardIterator iterator = start(0, Position.endOf(ENTRIES));
 
@@ -84,11 +110,14 @@ class TimestampSearchTest {
     /** A random change log, served by replicas that sometimes lag. */
     private final class Log implements Groups {
         private final List<Change> changes = new ArrayList<>();
+        private final int entries;
+        private boolean lags = true;
         private Position trimmed = Position.START;
         private int reads;
 
-        Log() {
-            for (int index = 1; index <= ENTRIES; index++) {
+        Log(int entries) {
+            this.entries = entries;
+            for (int index = 1; index <= entries; index++) {
                 long millis = index * 1_000L + random.nextInt(random.nextInt(30) == 0 ? 40_000 : 3_000);
                 Change.Cause cause = random.nextInt(8) == 0 ? Change.Cause.BACKFILL : Change.Cause.CLIENT;
                 for (int ordinal = 0, count = random.nextInt(4); ordinal < count; ordinal++) {
@@ -109,7 +138,7 @@ class TimestampSearchTest {
         public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
             reads++;
             Read.GetChanges wanted = (Read.GetChanges) read;
-            Position applied = Position.endOf(random.nextInt(4) == 0 ? random.nextInt(ENTRIES) : ENTRIES);
+            Position applied = Position.endOf(lags && random.nextInt(4) == 0 ? random.nextInt(entries) : entries);
             List<Change> page = changes.stream()
                     .filter(change -> change.position().isAfter(wanted.after())
                             && change.position().isAfter(trimmed))
@@ -129,7 +158,7 @@ class TimestampSearchTest {
 
         @Override
         public long appliedIndex(int group) {
-            return ENTRIES;
+            return entries;
         }
 
         @Override
