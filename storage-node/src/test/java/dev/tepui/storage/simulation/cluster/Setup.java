@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What exists at the start of a simulation. Each region has a pool of one cell.
+ * What exists at the start of a simulation. Each region has a pool.
  *
  * @param poolVersion the newest version that the members report until they are upgraded
  * @param variables the environment variables that differ from their defaults
  */
-public record Setup(int regions, int groups, int poolVersion, Map<String, String> variables) {
+public record Setup(int regions, int cells, int groups, int poolVersion, Map<String, String> variables) {
     private static final List<String> NAMES = List.of("us-east-1", "eu-west-1");
 
-    /** One pool of the newest version. */
+    /** One pool with one cell and the newest version. */
     public Setup(int groups, Map<String, String> variables) {
-        this(1, groups, PoolVersion.NEWEST, variables);
+        this(1, 1, groups, PoolVersion.NEWEST, variables);
     }
 
     List<String> regionNames() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The members of one region, and what an operator does to them. Methods that change the pool block. */
 public final class SimulatedPool {
@@ -33,7 +34,7 @@ public final class SimulatedPool {
     }
 
     void form() {
-        addCell();
+        addCells(world.setup.cells());
         if (world.setup.poolVersion() < PoolVersion.NEWEST) {
             members.forEach(member -> groups.reportVersion(member.address(), world.setup.poolVersion()));
         }
@@ -43,7 +44,7 @@ public final class SimulatedPool {
                     "the bootstrap",
                     () -> member.admin("POST", "/v1/form", form).isSuccess());
         }
-        place(1);
+        place(cells());
         awaitReady();
         awaitVersion(world.setup.poolVersion());
     }
@@ -70,7 +71,7 @@ public final class SimulatedPool {
 
     /** Adds a cell, to which groups then begin to move. */
     public void grow() {
-        addCell();
+        addCells(1);
         awaitReady(members.subList(0, ZONES.size()));
         place(cells());
     }
@@ -92,11 +93,13 @@ public final class SimulatedPool {
         leaving.forEach(SimulatedMember::loseVolume);
     }
 
-    private void addCell() {
-        int cell = cells();
+    private void addCells(int count) {
+        int first = cells();
         String prefix = world.pools().getFirst() == this ? "" : region.substring(3, 7) + "-";
-        ZONES.forEach(zone -> members.add(new SimulatedMember(world, this, zone, prefix + zone + cell)));
-        members.subList(cell * ZONES.size(), members.size()).forEach(SimulatedMember::start);
+        IntStream.range(first, first + count)
+                .forEach(cell -> ZONES.forEach(
+                        zone -> members.add(new SimulatedMember(world, this, zone, prefix + zone + cell))));
+        members.subList(first * ZONES.size(), members.size()).forEach(SimulatedMember::start);
     }
 
     private void place(int cells) {
@@ -171,7 +174,7 @@ public final class SimulatedPool {
 
     String memberList() {
         return members.stream()
-                .sorted(Comparator.comparing(SimulatedMember::host))
+                .sorted(Comparator.comparing(SimulatedMember::zone))
                 .map(member -> member.zone() + "/" + member.host())
                 .collect(Collectors.joining(","));
     }

@@ -98,6 +98,7 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
     }
 
     private CompletionStage<byte[]> respond(byte[] request) {
+        groups.requests.accept(address, request);
         Integer version = groups.olderVersions.get(address);
         return version != null && MessageKind.of(request) == MessageKind.NEWEST_VERSION
                 ? CompletableFuture.completedFuture(

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -28,6 +29,7 @@ public final class SimulatedGroups {
     private final Path directory;
     private final Map<Integer, GroupHistory> histories = new TreeMap<>();
     private final Map<String, Map<Integer, ReplicaLog>> disks = new TreeMap<>();
+    BiConsumer<String, byte[]> requests = (receiver, request) -> {};
     private int directories;
     private int identities = Members.INITIAL;
 
@@ -45,6 +47,11 @@ public final class SimulatedGroups {
                 new SimulatedConsensus(
                         this, process, address, disks.computeIfAbsent(address, empty -> new TreeMap<>())));
         return members.get(address);
+    }
+
+    /** Passes the receiver and the content of every later request between members to an observer. */
+    public void observeRequests(BiConsumer<String, byte[]> observer) {
+        requests = observer;
     }
 
     /** Makes a member report that this is the newest pool version that it supports. */
@@ -115,6 +122,13 @@ public final class SimulatedGroups {
                     .isEqualTo(first);
         }
         return true;
+    }
+
+    /** Returns the size of a group's state. */
+    public long snapshotBytes(int group) {
+        return export(history(group).running.firstEntry().getValue()).values().stream()
+                .mapToLong(ByteBuffer::remaining)
+                .sum();
     }
 
     private Map<Path, ByteBuffer> export(SimulatedReplica replica) {

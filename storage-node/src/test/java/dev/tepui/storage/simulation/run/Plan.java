@@ -54,6 +54,7 @@ record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault
         int released = seed % 3 == 0 ? PoolVersion.VECTORS : PoolVersion.INTEGRATIONS;
         return new Setup(
                 features.contains(Feature.REGIONS) ? 2 : 1,
+                1,
                 groups,
                 features.contains(Feature.UPGRADE) ? released : PoolVersion.NEWEST,
                 seed % 2 == 0 ? Map.of() : Map.of("TEPUI_ARCHIVE_SECONDS", "1"));

@@ -2,6 +2,7 @@ package dev.tepui.storage.simulation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.Slow;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.kernel.Situation;
 import dev.tepui.storage.simulation.workload.Feature;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the simulation of a whole pool for about a minute, and with {@code SLOW=1} for half an hour. */
 @Timeout(value = 90, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WholePoolTest {
-    private static final int RUNS = Boolean.getBoolean("tepui.slow") ? 2_000 : 12;
+    private static final int RUNS = Boolean.getBoolean(Slow.PROPERTY) ? 2_000 : 12;
 
     @TempDir
     private Path directory;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record Region(World world, SimulatedPool pool) {
     static final String TABLE = "orders";
 
-    private static final Setup TWO_REGIONS = new Setup(2, 2, PoolVersion.NEWEST, Map.of());
+    private static final Setup TWO_REGIONS = new Setup(2, 1, 2, PoolVersion.NEWEST, Map.of());
 
     static void runTwo(Path directory, BiConsumer<Region, Region> script) {
         Scripts.run(

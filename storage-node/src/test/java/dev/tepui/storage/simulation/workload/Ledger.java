@@ -20,14 +20,16 @@ final class Ledger {
         this.table = table;
     }
 
-    void add() {
+    /** {@code attributes} are further members of the item. */
+    void add(String attributes) {
         String key = scenario.newId("entry-");
         Response response = scenario.client.once(
                 "PutItem",
-                "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'g': %s}}",
+                "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'g': %s%s}}",
                 table,
                 key,
-                ItemWrite.indexKey(scenario));
+                ItemWrite.indexKey(scenario),
+                attributes);
         if (response.isUnknown()) {
             unknown.add(key);
         } else if (!response.isTransient()) {
@@ -37,7 +39,7 @@ final class Ledger {
     }
 
     void addSome() {
-        IntStream.range(0, scenario.loop.random().nextInt(1, 8)).forEach(each -> add());
+        IntStream.range(0, scenario.loop.random().nextInt(1, 8)).forEach(each -> add(""));
     }
 
     SortedSet<String> acknowledged() {
