@@ -21,12 +21,14 @@ import dev.tepui.storage.node.admin.AdminResponse;
 import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Passes requests to a node's endpoints, as its HTTP servers do. */
 final class SimulatedListeners implements Listeners {
@@ -73,15 +75,13 @@ final class SimulatedListeners implements Listeners {
         if (fenceOrNull != null) {
             headers.add("Tepui-Fencing-Token", fenceOrNull);
         }
-        QueryStringDecoder uri = new QueryStringDecoder(path);
+        String[] parts = path.split("[?&]");
+        Map<String, String> query = Stream.of(parts)
+                .skip(1)
+                .map(parameter -> parameter.split("="))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         AdminCall call = new AdminCall(
-                method,
-                uri.path(),
-                headers,
-                name -> uri.parameters().containsKey(name)
-                        ? uri.parameters().get(name).getFirst()
-                        : null,
-                () -> CompletableFuture.completedFuture(Buffer.buffer(json)));
+                method, parts[0], headers, query::get, () -> CompletableFuture.completedFuture(Buffer.buffer(json)));
         return admin.routes().respond(call, admin.guard().poolId().get().isPresent());
     }
 
