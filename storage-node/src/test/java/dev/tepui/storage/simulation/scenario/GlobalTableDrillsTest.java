@@ -107,11 +107,12 @@ class GlobalTableDrillsTest {
             here.tables().create(TABLE);
             here.tables().addReplica(TABLE, there.pool());
             Runnable heal = here.world().partitionRegions();
+            String create = "{'Create': " + Tables.index("by-v", "v", "ALL") + "}";
             here.tables()
                     .change(
                             "UpdateTable",
-                            "{'TableName': '%s', 'AttributeDefinitions': [%s], 'GlobalSecondaryIndexUpdates': [{'Create': %s}]}"
-                                    .formatted(TABLE, Tables.attribute("v"), Tables.index("by-v", "v", "ALL")));
+                            "{'TableName': '%s', 'AttributeDefinitions': [%s], 'GlobalSecondaryIndexUpdates': [%s]}"
+                                    .formatted(TABLE, Tables.attribute("v"), create));
             there.tables().enableExpiry(TABLE);
             here.put("here", "1").expecting();
             there.put("there", "1").expecting();
