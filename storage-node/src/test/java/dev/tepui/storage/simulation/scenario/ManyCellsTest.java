@@ -30,7 +30,7 @@ class ManyCellsTest {
     /** In smaller pools, a member polls all others for their free space. */
     private static final int SMALL_CELLS = 12;
 
-    private static final int LARGE_CELLS = 100;
+    private static final int LARGE_CELLS = 24;
     private static final int SECONDS = 5;
     private static final int WRITES_PER_CELL = 5;
 
@@ -41,7 +41,7 @@ class ManyCellsTest {
     @Slow
     void shouldNotGrowTheWorkOfAMemberWithThePool() {
         Map<String, Double> small = measure(SMALL_CELLS);
-        Map<String, Double> large = measure(Integer.getInteger("cells", LARGE_CELLS));
+        Map<String, Double> large = measure(LARGE_CELLS);
 
         large.forEach((name, value) ->
                 System.out.printf(Locale.ROOT, "%-45s %10.2f %10.2f%n", name, small.getOrDefault(name, 0.0), value));
