@@ -5,7 +5,7 @@ import dev.tepui.storage.simulation.kernel.Situation;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.SortedMap;
 
-/** Writes more than a provisioned table allows, and raises its capacity through a scalable target. */
+/** Writes a provisioned table, and raises its capacity through the minimum of a scalable target. */
 final class Autoscaling implements Workload {
     private static final String TABLE = "provisioned";
 
