@@ -8,13 +8,12 @@ import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
 import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 /**
  * Provides temporary on-disk stores for external sorting. Files that a process leaves behind are removed by the next
@@ -83,13 +82,8 @@ final class ScratchDirectory implements ScratchSpace.Factory {
     }
 
     private static void remove(Path directory) {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            DirectoryTrees.delete(directory);
         } catch (IOException e) {
             throw new StoreException("cannot remove " + directory + ": " + FailureText.of(e), e);
         }

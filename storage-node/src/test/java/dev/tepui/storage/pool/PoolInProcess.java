@@ -22,19 +22,18 @@ import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.simulation.LocalScheduler;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * An in-process pool for tests. Each member has its own loopback address and runs real replicas and state machines on
@@ -183,11 +182,7 @@ final class PoolInProcess implements AutoCloseable {
         void loseDisk() throws IOException {
             crashes.forget();
             store = new MemoryStore();
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            DirectoryTrees.delete(root);
         }
 
         List<String> identities(int group) throws Exception {

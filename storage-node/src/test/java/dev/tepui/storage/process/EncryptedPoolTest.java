@@ -8,18 +8,15 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.group.encryption.PoolSecret;
 import dev.tepui.storage.node.NodeInProcess;
+import dev.tepui.storage.task.DirectoryTrees;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -147,17 +144,9 @@ class EncryptedPoolTest {
     }
 
     private void replaceVolume(int member, boolean encrypts) throws Exception {
-        delete(clients.get(member).data());
+        DirectoryTrees.delete(clients.get(member).data());
         members.set(member, start(member, encrypts));
         form(member);
         members.get(member).awaitServing();
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -7,16 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.SystemTest;
+import dev.tepui.storage.task.DirectoryTrees;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,14 +52,6 @@ class PoolProcessTest {
         return leaders;
     }
 
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
-
     /** Corrupts the middle of the file. */
     private static void damage(Path path) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -96,7 +86,7 @@ class PoolProcessTest {
 
         writer.avoided.add(2);
         nodes.get(2).kill();
-        delete(nodes.get(2).data);
+        DirectoryTrees.delete(nodes.get(2).data);
         long lost = System.nanoTime();
         nodes.get(2).start();
         pool.awaitReady(nodes.get(2));

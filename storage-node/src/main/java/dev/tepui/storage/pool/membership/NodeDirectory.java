@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.membership;
 
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.membership.DataDirectoryException.Kind;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A node's data directory, locked by this process. On disk, never change:
@@ -99,23 +98,13 @@ public final class NodeDirectory implements AutoCloseable {
                 return;
             }
             for (Path part : List.of(store(), raft(), keys(), attempts(), hnsw(), root.resolve("node"))) {
-                deleteTree(part);
+                DirectoryTrees.delete(part);
             }
             syncRoot();
             Files.delete(file);
         } catch (IOException e) {
             throw new DataDirectoryException(
                     Kind.UNUSABLE, "the data directory " + root + " cannot be used: " + FailureText.of(e), e);
-        }
-    }
-
-    private static void deleteTree(Path top) throws IOException {
-        if (Files.exists(top)) {
-            try (Stream<Path> files = Files.walk(top)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
         }
     }
 

@@ -12,11 +12,11 @@ import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -69,10 +69,7 @@ public final class GroupSplitterBenchmark {
             machine.apply(List.of(split));
             System.out.printf("%s | %d | %d%n", writer, writes, (System.nanoTime() - begin) / 1_000_000);
         }
-        try (var files = Files.walk(directory)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(file -> file.toFile().delete());
-        }
+        DirectoryTrees.delete(directory);
     }
 
     private static UUID id(SplittableRandom random) {

@@ -15,6 +15,7 @@ import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** A test pool whose nodes have real data directories and groups with simulated replication. */
 final class FakePool {
@@ -237,10 +237,8 @@ final class FakePool {
     }
 
     void lose(String host) {
-        try (Stream<Path> files = Files.walk(root.resolve(host))) {
-            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            DirectoryTrees.delete(root.resolve(host));
         } catch (IOException e) {
             throw new AssertionError(e);
         }

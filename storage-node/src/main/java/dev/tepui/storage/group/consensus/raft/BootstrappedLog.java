@@ -9,6 +9,7 @@ import dev.tepui.storage.group.consensus.Consensus.Bootstrap;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class BootstrappedLog {
     /** Durable on return. The group must have no log yet. */
     void write(Bootstrap bootstrap, int identity) {
         try {
-            DurableFiles.deleteTree(snapshots);
+            DirectoryTrees.delete(snapshots);
             DurableFiles.createDirectories(snapshots);
             writeSnapshot(bootstrap);
         } catch (IOException e) {

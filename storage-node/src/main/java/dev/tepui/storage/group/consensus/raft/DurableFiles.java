@@ -6,8 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** Crash-safe operations on the small files and directory trees of snapshots. */
 final class DurableFiles {
@@ -38,17 +36,5 @@ final class DurableFiles {
             channel.force(true);
         }
         sync(file.toAbsolutePath().getParent());
-    }
-
-    /** Deletes a directory recursively, if it exists. */
-    static void deleteTree(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
     }
 }

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.SnapshotFileReader;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -162,7 +163,7 @@ final class GroupExport implements FileReader {
 
     private void delete() {
         try {
-            DurableFiles.deleteTree(directory);
+            DirectoryTrees.delete(directory);
         } catch (IOException | RuntimeException e) {
             LOG.warn("cannot delete an exported Raft snapshot; the next start deletes it directory={}", directory, e);
         } finally {

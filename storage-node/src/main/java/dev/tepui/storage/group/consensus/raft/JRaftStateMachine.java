@@ -19,6 +19,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -334,7 +335,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
                 delegate.importFrom(state);
             }
             // What was imported is in the store now; keeping it here would double the disk space.
-            DurableFiles.deleteTree(state);
+            DirectoryTrees.delete(state);
             return true;
         } catch (IOException | RuntimeException e) {
             LOG.error("cannot load a Raft snapshot; stopping the replica group={} directory={}", group, directory, e);

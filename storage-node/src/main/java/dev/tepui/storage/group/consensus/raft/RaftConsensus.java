@@ -11,6 +11,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.TaskMonitor;
 import java.io.IOException;
@@ -95,7 +96,7 @@ public final class RaftConsensus implements Consensus {
         suspendDetector = new SuspendDetector(settings.electionTimeoutMs(), System::nanoTime, wallMillis);
         store = LogStore.open(settings.directory().resolve("log"), settings.ring());
         try {
-            DurableFiles.deleteTree(exports());
+            DirectoryTrees.delete(exports());
             Files.createDirectories(exports());
             handshakeVerifier = new HandshakeVerifier(pool, settings.address(), establishDataIdentity());
         } catch (IOException e) {
@@ -311,7 +312,7 @@ public final class RaftConsensus implements Consensus {
             throw new IllegalStateException(closed ? "Raft is stopped" : Replica.nameOf(group) + " is running");
         }
         try {
-            DurableFiles.deleteTree(snapshots(group));
+            DirectoryTrees.delete(snapshots(group));
         } catch (IOException e) {
             throw new StoreException("cannot delete " + snapshots(group) + ": " + FailureText.of(e), e, true);
         }

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.store.rocksdb;
 
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -57,7 +58,7 @@ record DataDirectory(Path root) {
                 writeFormat();
             }
             Files.createDirectories(database());
-            deleteTree(imports());
+            DirectoryTrees.delete(imports());
         } catch (CharacterCodingException e) {
             throw new StoreException(format() + " is damaged", e);
         } catch (IOException e) {
@@ -94,17 +95,6 @@ record DataDirectory(Path root) {
             return 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    static void deleteTree(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 }

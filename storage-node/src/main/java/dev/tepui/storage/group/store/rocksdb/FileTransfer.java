@@ -9,6 +9,7 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,7 +143,7 @@ final class FileTransfer {
             for (Map.Entry<Family, List<String>> entry : byFamily.entrySet()) {
                 ingest(entry.getKey(), entry.getValue());
             }
-            DataDirectory.deleteTree(links);
+            DirectoryTrees.delete(links);
         } catch (IOException | RocksDBException e) {
             throw new StoreException("importing files of " + source + " failed: " + e.getMessage(), e);
         } finally {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -258,7 +259,7 @@ class DamagedLogTest {
 
     private Path copyCrashed(int noted) throws IOException {
         Path copy = directory.resolve("copy-" + copies++).resolve("log");
-        DurableFiles.deleteTree(directory.resolve("copy-" + (copies - 2)));
+        DirectoryTrees.delete(directory.resolve("copy-" + (copies - 2)));
         copy(directory.resolve(crashed), copy);
         Files.write(copy.resolve("SYNCED"), moments.get(noted).noted());
         return copy;

@@ -8,6 +8,7 @@ import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ final class Pool implements AutoCloseable {
     }
 
     void wipe(Member member) throws IOException {
-        DurableFiles.deleteTree(member.directory);
+        DirectoryTrees.delete(member.directory);
         member.store = new MemoryStore();
     }
 

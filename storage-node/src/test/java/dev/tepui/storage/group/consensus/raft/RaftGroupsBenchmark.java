@@ -8,6 +8,7 @@ import dev.tepui.storage.Ports;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -102,7 +103,7 @@ public final class RaftGroupsBenchmark {
             for (Child child : children) {
                 child.process.waitFor();
             }
-            DurableFiles.deleteTree(directory);
+            DirectoryTrees.delete(directory);
         }
     }
 

@@ -13,6 +13,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -251,7 +252,7 @@ class RocksStorePropertyTest {
     private static void copy(Path from, Path to) throws IOException {
         Map<Path, Long> before;
         do {
-            DataDirectory.deleteTree(to);
+            DirectoryTrees.delete(to);
             before = sizes(from);
             for (Path file : before.keySet()) {
                 Path target = to.resolve(from.relativize(file).toString());
