@@ -71,7 +71,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -166,7 +165,10 @@ public final class BackgroundWork implements AutoCloseable {
         runner = parts.runner();
         Executor executor = runner.lane("delivery", DELIVERY_THREADS);
         tableWork = new TableStepRunner(
-                tableSteps(parts, streamRetentionMillis), tables::current, () -> pool.leads(Replica.CATALOGUE), runner);
+                tableSteps(parts, streamRetentionMillis),
+                tables::current,
+                () -> pool.leadsWithTime(Replica.CATALOGUE),
+                runner);
         trimming = trimming(pool, runner, streamRetentionMillis);
         regions = new RegionWork(pool, runner, executor, parts.regions());
         migrations = new MigrationWork(pool, runner, migrationParts(parts, migrationSources, limits));
@@ -266,12 +268,14 @@ public final class BackgroundWork implements AutoCloseable {
                         Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
     }
 
-    /** Job records are deleted by age, so jobs wait until the pool's time is known. */
     private static JobScheduler.Parts jobParts(Parts parts) {
         PoolMember pool = parts.pool();
-        IntPredicate leads = group -> pool.leads(group) && pool.clock().millis().isPresent();
         return new JobScheduler.Parts(
-                pool.groups(), pool.tables()::current, leads, pool.clock()::timestampMillis, parts.runner());
+                pool.groups(),
+                pool.tables()::current,
+                pool::leadsWithTime,
+                pool.clock()::timestampMillis,
+                parts.runner());
     }
 
     private static TableAutoscaler tableScaling(PoolMember pool, BackgroundRunner runner) {
@@ -279,7 +283,7 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.tables(),
                 new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion),
                 pool.consumption(),
-                () -> pool.leads(Replica.CATALOGUE),
+                () -> pool.leadsWithTime(Replica.CATALOGUE),
                 pool.clock()::timestampMillis,
                 runner.machine()::uuid,
                 runner));

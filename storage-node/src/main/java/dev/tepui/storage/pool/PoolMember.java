@@ -195,13 +195,13 @@ public final class PoolMember implements AutoCloseable {
                         () -> router.barrier(Replica.CATALOGUE),
                         new ReplicatedTables.Follower(locals::catalogue, () -> locals.appliedIndex(Replica.CATALOGUE)),
                         parts.scheduler(),
-                        new ReplicatedTables.Identity(machine::uuid, this::epochMillis, this::poolId, parts.region()))
+                        new ReplicatedTables.Identity(machine::uuid, this::agreedMillis, this::poolId, parts.region()))
                 .withVectorMemoryCheck(new VectorMemoryCheck(router, this::roomForVectors));
     }
 
     private HotKeyCollector hotKeyCollector() {
         return new HotKeyCollector(
-                new KeyCounters(locals::catalogue, this::epochMillis),
+                new KeyCounters(locals::catalogue, () -> clock.timestampMillis()),
                 () -> parts.placements().get().members(),
                 parts.self(),
                 parts.consensus().messenger());
@@ -224,7 +224,7 @@ public final class PoolMember implements AutoCloseable {
                         parts.scheduler(), machine.processors(), parts.cpus().load()),
                 readers,
                 searchers,
-                new RequestFactory(machine.random(), this::epochMillis),
+                new RequestFactory(machine.random(), () -> clock.timestampMillis()),
                 machine.random(),
                 RetryLimits.standard()));
     }
@@ -334,6 +334,13 @@ public final class PoolMember implements AutoCloseable {
         return parts.consensus().replica(group).map(Replica::isLeader).orElse(false);
     }
 
+    /** Like {@link #leads}, but false while the pool's time is unknown. For work that stores or checks deadlines. */
+    public boolean leadsWithTime(int group) {
+        return leads(group)
+                && clock.millis().isPresent()
+                && clock.estimateMillis().isPresent();
+    }
+
     /** This node's replicas, by group. */
     public List<Replica.Status> replicas() {
         return parts.consensus().replicas().stream()
@@ -357,8 +364,10 @@ public final class PoolMember implements AutoCloseable {
         return tables;
     }
 
-    private long epochMillis() {
-        return clock.timestampMillis();
+    /** A backup, an export or a table with a time in the future would wait for that time. */
+    private long agreedMillis() {
+        return clock.estimateMillis()
+                .orElseThrow(() -> new Groups.UnavailableException("a majority of the clocks has not agreed yet"));
     }
 
     /** Returns the pool ID. Throws {@link Groups.UnavailableException} until this node has joined a pool. */
@@ -378,7 +387,7 @@ public final class PoolMember implements AutoCloseable {
                 this::poolId,
                 hasObjectStore,
                 parts.placements()::poolVersion,
-                this::epochMillis,
+                this::agreedMillis,
                 machine.random()::nextInt);
     }
 

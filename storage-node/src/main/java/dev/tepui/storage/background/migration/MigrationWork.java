@@ -79,7 +79,7 @@ public final class MigrationWork implements AutoCloseable {
                 export -> ExportFiles.open(parts.objectStores(), parts.model(), export.bucket(), export.manifestKey()),
                 new PagePermits(Runtime.getRuntime().maxMemory()),
                 new LoadWindow());
-        this.leads = () -> pool.leads(Replica.CATALOGUE);
+        this.leads = () -> pool.leadsWithTime(Replica.CATALOGUE);
         this.task = PeriodicTask.of(TASK, PERIOD_MILLIS, runner, this::reconcile);
     }
 

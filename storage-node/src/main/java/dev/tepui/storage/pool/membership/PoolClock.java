@@ -41,6 +41,9 @@ public final class PoolClock {
     /** Two monotonic clocks drift apart by less than a tenth of a second in this time, at 100 parts per million. */
     private static final long OFFSET_TTL_MILLIS = 600_000;
 
+    /** Two clocks that differ by more do not confirm each other. */
+    private static final long AGREEMENT_MILLIS = 60_000;
+
     /**
      * The dependencies of the clock.
      *
@@ -62,6 +65,9 @@ public final class PoolClock {
 
     /** The offset for {@link #estimateMillis}. */
     private volatile OptionalLong estimateAhead = OptionalLong.empty();
+
+    /** Whether a majority of the clocks has ever agreed. Until then, the estimate may be one wrong clock. */
+    private volatile boolean hasAgreed;
 
     /** Creates the clock; {@link #start} starts polling. */
     public PoolClock(Parts parts) {
@@ -99,15 +105,15 @@ public final class PoolClock {
 
     /**
      * The best estimate of the time, in epoch milliseconds. While the clocks have no majority, it continues from its
-     * last value on the monotonic clock. Empty only until a majority of the clocks is known for the first time.
+     * last value on the monotonic clock. Empty only until a majority of the clocks agrees for the first time.
      */
     public OptionalLong estimateMillis() {
-        return epochMillis(estimateAhead);
+        return hasAgreed ? epochMillis(estimateAhead) : OptionalLong.empty();
     }
 
-    /** Like {@link #estimateMillis}, but falls back to this member's own clock. Never use it to decide what is old. */
+    /** Like {@link #estimateMillis}, but falls back to a single clock. Never use it to decide what is old. */
     public long timestampMillis() {
-        OptionalLong estimate = estimateMillis();
+        OptionalLong estimate = epochMillis(estimateAhead);
         return estimate.isPresent() ? estimate.getAsLong() : parts.epochMillis().getAsLong();
     }
 
@@ -135,6 +141,7 @@ public final class PoolClock {
         long upperMedian = known[known.length / 2];
         // The previous estimate breaks the tie. Without one, a timestamp that is too late is the safer error.
         estimateAhead = OptionalLong.of(Math.clamp(estimateAhead.orElse(upperMedian), lowerMedian, upperMedian));
+        hasAgreed |= upperMedian - lowerMedian <= AGREEMENT_MILLIS;
         ahead = OptionalLong.of(lowerMedian);
     }
 

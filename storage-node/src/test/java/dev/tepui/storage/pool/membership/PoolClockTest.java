@@ -143,6 +143,20 @@ class PoolClockTest {
     }
 
     @Test
+    void shouldHaveNoEstimateUntilAMajorityOfTheClocksAgrees() {
+        network.stop("c0:8010");
+        wrongBy.put("a0", 25 * HOUR_MILLIS);
+        start(THREE);
+        time.pass(5_000);
+        assertThat(clocks.get("a0").estimateMillis()).isEmpty();
+        assertThat(clocks.get("b0").estimateMillis()).isEmpty();
+
+        network.restart("c0:8010");
+        time.pass(1_500);
+        assertThat(clocks.get("a0").estimateMillis().orElseThrow() - right()).isBetween(-100L, 100L);
+    }
+
+    @Test
     void shouldIgnoreItsOwnClockWhilePartitioned() {
         start(THREE);
         time.pass(5_000);
