@@ -88,7 +88,8 @@ public final class Client {
         if (response.isUnknown()) {
             loop.reach(Situation.OUTCOME_UNKNOWN);
         } else if (response.error().startsWith("Throttling")) {
-            loop.reach(Situation.REQUEST_THROTTLED);
+            boolean isShed = response.body().toString().contains("exceeds the current capacity");
+            loop.reach(isShed ? Situation.REQUEST_SHED : Situation.REQUEST_THROTTLED);
         }
         return response;
     }

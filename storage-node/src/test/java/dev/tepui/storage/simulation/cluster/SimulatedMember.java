@@ -9,6 +9,7 @@ import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
+import dev.tepui.storage.simulation.kernel.Situation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -47,6 +48,9 @@ public final class SimulatedMember {
     public void start() {
         if (isAlive() || !pool.members().contains(this)) {
             return;
+        }
+        if (pool.members().stream().anyMatch(member -> Math.abs(member.clockAheadMillis) > CLOCK_ERROR_MAX_MILLIS)) {
+            world.loop.reach(Situation.STARTED_BESIDE_WRONG_CLOCK);
         }
         Map<String, String> variables = new HashMap<>(Map.of(
                 "TEPUI_REGION", pool.region(),

@@ -24,7 +24,8 @@ public final class SimulatedPool {
     SimulatedPool(World world, String region) {
         this.world = world;
         this.region = region;
-        groups = new SimulatedGroups(world.links, world.directory.resolve(region), this::onProposal);
+        groups = new SimulatedGroups(world.links, world.directory.resolve(region));
+        groups.observeProposals(this::onProposal);
     }
 
     private void onProposal(byte[] request) {

@@ -3,11 +3,11 @@ package dev.tepui.storage.simulation.cluster;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Links;
 import dev.tepui.storage.simulation.kernel.Situation;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -15,7 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Everything that exists in one simulation. */
 public final class World {
@@ -99,9 +98,14 @@ public final class World {
         return partition((from, to) -> from.pool() != to.pool());
     }
 
-    /** Whether a job may rightly have failed, because members have crashed twice while they ran it. */
-    public boolean hasCrashedRepeatedly() {
-        return loop.situations().getOrDefault(Situation.MEMBER_CRASHED, 0) > 1;
+    /** Returns whether members have crashed twice since this call, after which a job may rightly have failed. */
+    public BooleanSupplier watchCrashes() {
+        int before = crashes();
+        return () -> crashes() > before + 1;
+    }
+
+    private int crashes() {
+        return loop.situations().getOrDefault(Situation.MEMBER_CRASHED, 0);
     }
 
     /** Starts instances of the function on all members, also on those that start later. */
@@ -112,11 +116,7 @@ public final class World {
 
     private void close() throws IOException {
         members().forEach(SimulatedMember::crash);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        DirectoryTrees.delete(directory);
     }
 
     public EventLoop loop() {

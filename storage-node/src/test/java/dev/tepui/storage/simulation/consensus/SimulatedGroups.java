@@ -24,19 +24,18 @@ public final class SimulatedGroups {
     final Links links;
     final Map<String, SimulatedConsensus> members = new TreeMap<>();
 
-    final Consumer<byte[]> proposals;
     final Map<String, Integer> olderVersions = new HashMap<>();
     private final Path directory;
     private final Map<Integer, GroupHistory> histories = new TreeMap<>();
     private final Map<String, Map<Integer, ReplicaLog>> disks = new TreeMap<>();
+    Consumer<byte[]> proposals = command -> {};
     BiConsumer<String, byte[]> requests = (receiver, request) -> {};
     private int directories;
     private int identities = Members.INITIAL;
 
-    /** Snapshots are written below {@code directory}. {@code proposals} sees each command that a leader receives. */
-    public SimulatedGroups(Links links, Path directory, Consumer<byte[]> proposals) {
+    /** Snapshots are written below {@code directory}. */
+    public SimulatedGroups(Links links, Path directory) {
         this.links = links;
-        this.proposals = proposals;
         this.directory = directory;
     }
 
@@ -47,6 +46,11 @@ public final class SimulatedGroups {
                 new SimulatedConsensus(
                         this, process, address, disks.computeIfAbsent(address, empty -> new TreeMap<>())));
         return members.get(address);
+    }
+
+    /** Passes every later command that a leader receives to an observer. */
+    public void observeProposals(Consumer<byte[]> observer) {
+        proposals = observer;
     }
 
     /** Passes the receiver and the content of every later request between members to an observer. */

@@ -15,6 +15,8 @@ public final class FaultPoints {
     private final Map<String, Integer> counts = new HashMap<>();
     private final Deque<CompletableFuture<SimulatedProcess>> waiting = new ArrayDeque<>();
 
+    private CompletableFuture<Void> nextStep = new CompletableFuture<>();
+
     FaultPoints(EventLoop loop) {
         this.loop = loop;
     }
@@ -23,7 +25,13 @@ public final class FaultPoints {
     public void pass(String step) {
         int count = counts.merge(step, 1, Integer::sum);
         waiting.removeIf(CompletableFuture::isDone);
-        if (!waiting.isEmpty() && loop.chance(0.7 / count / Math.sqrt(count))) {
+        double rarity = 0.7 / count / Math.sqrt(count);
+        if (loop.chance(rarity / 2)) {
+            CompletableFuture<Void> taken = nextStep;
+            nextStep = new CompletableFuture<>();
+            taken.complete(null);
+        }
+        if (!waiting.isEmpty() && loop.chance(rarity)) {
             loop.note("releases a fault at: " + step);
             waiting.remove().complete(loop.current());
         }
@@ -35,5 +43,10 @@ public final class FaultPoints {
         waiting.add(process);
         loop.main().schedule(() -> process.complete(null), millis);
         return process.join();
+    }
+
+    /** Blocks until a process takes a rare step or the time has passed, without taking that step from a fault. */
+    public void observe(long millis) {
+        nextStep.acceptEither(loop.main().after(millis), ended -> {}).join();
     }
 }

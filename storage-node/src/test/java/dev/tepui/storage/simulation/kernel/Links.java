@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 public final class Links {
     private static final int DELAY_MIN_MICROS = 100;
     private static final int DELAY_MAX_MICROS = 1_500;
+    private static final int CONGESTED_MAX_MICROS = 200_000;
     private static final int LATE_MAX_MICROS = 6_000_000;
 
     /** One direction between two hosts. */
@@ -23,6 +24,7 @@ public final class Links {
     private final EventLoop loop;
     private final List<Link> blocked = new ArrayList<>();
     private double lateShare;
+    private double congestion;
     private double lostShare;
     private double duplicatedShare;
 
@@ -42,6 +44,11 @@ public final class Links {
     /** Sets the share of all messages that arrive seconds late. */
     public void delay(double share) {
         lateShare = share;
+    }
+
+    /** Slows all messages down. The degree is between 0 and 1. */
+    public void congest(double degree) {
+        congestion = degree;
     }
 
     /** Sets the share of all messages that are lost. */
@@ -66,7 +73,9 @@ public final class Links {
     /** Runs {@code arrival} in the receiving process, unless the message is lost. */
     public void send(SimulatedProcess from, SimulatedProcess to, Runnable arrival) {
         if (isOpen(from, to) && !loop.chance(lostShare)) {
-            int most = loop.chance(lateShare) ? LATE_MAX_MICROS : DELAY_MAX_MICROS;
+            int most = loop.chance(lateShare)
+                    ? LATE_MAX_MICROS
+                    : DELAY_MAX_MICROS + (int) (congestion * CONGESTED_MAX_MICROS);
             to.execute(arrival, loop.random().nextInt(DELAY_MIN_MICROS, most));
         }
     }

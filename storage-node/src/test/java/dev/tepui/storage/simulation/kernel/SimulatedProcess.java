@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
  */
 public final class SimulatedProcess implements Timing, Machine {
     private static final int WAKE_UP_MAX_MICROS = 300;
+    private static final int STALL_MAX_MICROS = 3_000_000;
     private static final Constructor<?> THREAD_BUILDER = threadBuilder();
 
     private final EventLoop loop;
@@ -28,6 +29,7 @@ public final class SimulatedProcess implements Timing, Machine {
     private final LongSupplier clockAheadMillis;
     private final ThreadFactory threads;
     private final List<Runnable> postponed = new ArrayList<>();
+    private double stalledShare;
     private int pauses;
     private boolean isAlive = true;
 
@@ -36,7 +38,8 @@ public final class SimulatedProcess implements Timing, Machine {
         this.loop = loop;
         this.name = name;
         this.clockAheadMillis = clockAheadMillis;
-        Executor carrier = step -> execute(step, loop.random().nextInt(WAKE_UP_MAX_MICROS));
+        Executor carrier = step ->
+                execute(step, loop.random().nextInt(loop.chance(stalledShare) ? STALL_MAX_MICROS : WAKE_UP_MAX_MICROS));
         try {
             threads = ((Thread.Builder.OfVirtual) THREAD_BUILDER.newInstance(carrier))
                     .uncaughtExceptionHandler((thread, failure) -> loop.fail(failure))
@@ -79,6 +82,11 @@ public final class SimulatedProcess implements Timing, Machine {
         } else if (isAlive) {
             postponed.add(task);
         }
+    }
+
+    /** Sets how often a thread continues seconds late, while the rest of the process runs. */
+    public void stallThreads(double share) {
+        stalledShare = share;
     }
 
     /** Suspends the process until a matching {@link #resume}. */

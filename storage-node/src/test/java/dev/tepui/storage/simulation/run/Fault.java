@@ -20,6 +20,8 @@ record Fault(int number, Kind kind, int atMillis, int millis, int target, boolea
         ISOLATION,
         ONE_WAY_PARTITION,
         REGION_PARTITION,
+        STALLED_THREADS,
+        CONGESTION,
         LATE_MESSAGES,
         DUPLICATED_MESSAGES,
         LOST_MESSAGES,

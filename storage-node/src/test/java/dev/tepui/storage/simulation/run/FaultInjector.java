@@ -24,7 +24,7 @@ final class FaultInjector {
     private static final int SUSPENSION_MAX_SECONDS = 120;
 
     private static final List<Long> CLOCK_JUMPS_MILLIS =
-            List.of(-86_400_000L, -90_000L, -2_000L, 2_000L, 90_000L, 4_000_000_000L);
+            List.of(-86_400_000L, -90_000L, -2_000L, 2_000L, 90_000L, 172_800_000L, 4_000_000_000L);
 
     private final World world;
     private final EventLoop loop;
@@ -89,6 +89,14 @@ final class FaultInjector {
             case ONE_WAY_PARTITION ->
                 world.partition((from, to) -> (from == member || to == member) && loop.chance(0.4));
             case REGION_PARTITION -> world.partitionRegions();
+            case STALLED_THREADS -> {
+                SimulatedProcess process = member.process();
+                if (loop.chance(0.5)) {
+                    member.pool().groups().depose(member.address());
+                }
+                yield degrade(share -> process.stallThreads(share / 2));
+            }
+            case CONGESTION -> degrade(world.links()::congest);
             case LATE_MESSAGES -> degrade(share -> world.links().delay(share / 10));
             case DUPLICATED_MESSAGES -> degrade(share -> world.links().duplicate(share / 5));
             case LOST_MESSAGES -> degrade(share -> world.links().lose(share / 10));
@@ -121,7 +129,7 @@ final class FaultInjector {
         return () -> share.accept(0);
     }
 
-    /** A pool tolerates one wrong clock. */
+    /** A pool tolerates one wrong clock, which is often never corrected. */
     private Runnable jumpClock(SimulatedMember member) {
         if (isClockWrong) {
             return () -> {};
@@ -130,6 +138,9 @@ final class FaultInjector {
         isClockWrong = true;
         loop.note("the clock jumps by " + jump + " ms");
         member.shiftClock(jump);
+        if (loop.chance(0.6)) {
+            return () -> {};
+        }
         return () -> {
             member.shiftClock(-jump);
             loop.main().schedule(() -> isClockWrong = false, CLOCK_SAMPLES_MILLIS);

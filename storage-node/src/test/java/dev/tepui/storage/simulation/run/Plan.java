@@ -21,8 +21,13 @@ import java.util.stream.Stream;
 record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault> faults, List<String> omitted) {
     private static final List<Integer> DURATIONS_MILLIS = List.of(6_000, 6_000, 10_000, 10_000, 15_000, 30_000);
 
-    /** These are cheap, and interrupt any work. */
-    private static final List<Fault.Kind> COMMON_KINDS = List.of(Fault.Kind.CRASH, Fault.Kind.LEADER_CHANGE);
+    /** These are cheap, and affect any work. A repeated kind is more frequent. */
+    private static final List<Fault.Kind> COMMON_KINDS = List.of(
+            Fault.Kind.CRASH,
+            Fault.Kind.CRASH,
+            Fault.Kind.LEADER_CHANGE,
+            Fault.Kind.LEADER_CHANGE,
+            Fault.Kind.CLOCK_JUMP);
 
     static Plan of(long seed) {
         SplittableRandom random = new SplittableRandom(seed).split();
@@ -30,8 +35,7 @@ record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault
         Set<Feature> features = EnumSet.allOf(Feature.class);
         features.removeIf(feature -> random.nextDouble() > (feature.isCostly() ? share / 3 : share));
         List<Fault.Kind> kinds = Stream.concat(
-                        COMMON_KINDS.stream().flatMap(kind -> Stream.of(kind, kind)),
-                        Stream.of(Fault.Kind.values()).filter(kind -> random.nextInt(3) == 0))
+                        COMMON_KINDS.stream(), Stream.of(Fault.Kind.values()).filter(kind -> random.nextInt(3) == 0))
                 .toList();
         int millis = DURATIONS_MILLIS.get(random.nextInt(DURATIONS_MILLIS.size()));
         int[] times = random.ints(random.nextInt(4 + millis / 1_000), 0, millis)

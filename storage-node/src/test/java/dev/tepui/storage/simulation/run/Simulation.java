@@ -41,12 +41,13 @@ record Simulation(Plan plan, Throwable failure, Trace trace, Map<Situation, Inte
             loop.leap(Duration.ofSeconds(loop.random().nextInt(45, 58)));
         }
         Scenario scenario = new Scenario(world, plan.features(), plan.millis());
+        FaultInjector faults = new FaultInjector(world);
         scenario.prepare();
-        runAndCheck(plan, world, scenario);
+        runAndCheck(plan, world, scenario, faults);
         if (plan.features().contains(Feature.LEAP)) {
             loop.note("PHASE leap");
             loop.leap(loop.pick(LEAPS));
-            runAndCheck(plan, world, scenario);
+            runAndCheck(plan, world, scenario, faults);
         }
         if (plan.features().contains(Feature.REMOVAL)) {
             loop.note("PHASE removal");
@@ -55,11 +56,11 @@ record Simulation(Plan plan, Throwable failure, Trace trace, Map<Situation, Inte
         }
     }
 
-    private static void runAndCheck(Plan plan, World world, Scenario scenario) {
+    private static void runAndCheck(Plan plan, World world, Scenario scenario, FaultInjector faults) {
         EventLoop loop = world.loop();
         loop.note("PHASE faults");
         CompletableFuture<Void> workloads = scenario.start();
-        new FaultInjector(world).run(plan);
+        faults.run(plan);
         CompletableFuture<Void> quiet = loop.main().after(plan.faults().isEmpty() ? 0 : QUIET_MILLIS);
         workloads.join();
         loop.note("PHASE checks");

@@ -208,7 +208,7 @@ class FunctionBatchesTest {
     private void run(Runnable script) {
         Scripts.run(directory, new Setup(1, Map.of()), world -> {
             table = new SinkTable(
-                    world, ", 'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_IMAGE'}");
+                    world, "'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_IMAGE'}");
             handler = table.handler(SinkReceiver.FUNCTION);
             script.run();
         });

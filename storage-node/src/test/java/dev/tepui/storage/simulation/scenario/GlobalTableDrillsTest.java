@@ -2,7 +2,7 @@ package dev.tepui.storage.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.storage.simulation.workload.NewTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -107,12 +107,12 @@ class GlobalTableDrillsTest {
             here.tables().create(TABLE);
             here.tables().addReplica(TABLE, there.pool());
             Runnable heal = here.world().partitionRegions();
-            String create = "{'Create': " + Tables.index("by-v", "v", "ALL") + "}";
+            String create = "{'Create': " + NewTable.index("by-v", "v", "ALL") + "}";
             here.tables()
                     .change(
                             "UpdateTable",
                             "{'TableName': '%s', 'AttributeDefinitions': [%s], 'GlobalSecondaryIndexUpdates': [%s]}"
-                                    .formatted(TABLE, Tables.attribute("v"), create));
+                                    .formatted(TABLE, NewTable.attribute("v"), create));
             there.tables().enableExpiry(TABLE);
             here.put("here", "1").expecting();
             there.put("there", "1").expecting();

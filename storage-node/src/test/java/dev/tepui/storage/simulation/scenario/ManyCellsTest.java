@@ -9,6 +9,7 @@ import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
+import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
 import java.nio.file.Path;
@@ -78,17 +79,8 @@ class ManyCellsTest {
     }
 
     private static void createTable(World world, SimulatedPool pool) {
-        String units = "'ProvisionedThroughput': {'ReadCapacityUnits': 10000, 'WriteCapacityUnits': 10000}";
-        String index = Tables.index("by-g", "g", "ALL").replace("'Projection'", units + ", 'Projection'");
         new Tables(world, pool)
-                .create(
-                        "orders",
-                        Tables.definition("orders")
-                                        .replace("'PAY_PER_REQUEST'", "'PROVISIONED', " + units)
-                                        .replace(
-                                                Tables.attribute("pk"),
-                                                Tables.attribute("pk") + ", " + Tables.attribute("g"))
-                                + ", 'GlobalSecondaryIndexes': [" + index + "]");
+                .create(new NewTable("orders").provisioned(10_000, 10_000).indexedBy("g"));
         new Recovery(world, pool).enable("orders");
     }
 

@@ -5,6 +5,7 @@ import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
+import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ record Region(World world, SimulatedPool pool) {
                 .map(other -> "{'RegionName': '" + other.pool().region() + "'}")
                 .toList();
         String declaration = "{'resource': 'table', 'definition': {%s, 'Replicas': %s}%s}"
-                .formatted(Tables.definition(TABLE), regions, members);
+                .formatted(new NewTable(TABLE), regions, members);
         pool.change("PUT", "/v1/tables/" + TABLE, declaration.replace('\'', '"'))
                 .expecting();
     }

@@ -7,8 +7,8 @@ import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SinkHandler;
 import dev.tepui.storage.simulation.cluster.World;
+import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.StreamReader;
-import dev.tepui.storage.simulation.workload.Tables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ class RestoreInPlaceTest {
                'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'KEYS_ONLY'},
                'TimeToLiveSpecification': {'Enabled': true, 'AttributeName': 'expires'},
                'PointInTimeRecoverySpecification': {'PointInTimeRecoveryEnabled': true}}}
-            """.formatted(Tables.attribute("pk"), Tables.attribute("v"), Tables.index("by-v", "v", "ALL"));
+            """.formatted(NewTable.attribute("pk"), NewTable.attribute("v"), NewTable.index("by-v", "v", "ALL"));
 
     private final List<String> acknowledged = new ArrayList<>();
     private final List<String> afterRestoredRead = new ArrayList<>();

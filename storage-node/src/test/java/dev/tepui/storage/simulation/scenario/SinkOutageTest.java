@@ -95,7 +95,7 @@ class SinkOutageTest {
 
     private void run(Runnable script) {
         Scripts.run(directory, new Setup(2, Map.of()), world -> {
-            table = new SinkTable(world, "");
+            table = new SinkTable(world);
             table.handler("shop").setDown(true);
             table.declare(SHOP, AUDIT);
             script.run();

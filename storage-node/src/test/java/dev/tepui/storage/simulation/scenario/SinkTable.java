@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.SinkHandler;
 import dev.tepui.storage.simulation.cluster.World;
+import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Tables;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,11 +18,11 @@ final class SinkTable {
     private final Tables tables;
     private final Client client;
 
-    SinkTable(World world, String members) {
+    SinkTable(World world, String... members) {
         this.world = world;
         tables = new Tables(world, world.pools().getFirst());
         client = world.pools().getFirst().client();
-        tables.create(TABLE, Tables.sortedDefinition(TABLE) + members);
+        tables.create(new NewTable(TABLE).sorted().with(members));
     }
 
     static String names(List<JsonNode> records) {
@@ -40,10 +41,7 @@ final class SinkTable {
     void declare(String... sinks) {
         tables.declareSinks(
                 TABLE, Stream.of(sinks).map(sink -> "{" + sink + "}").toList());
-        world.await(
-                "the sinks",
-                () -> tables.state(TABLE).path("streamSinks").findValuesAsText("status").stream()
-                        .allMatch("ACTIVE"::equals));
+        tables.awaitSinks(TABLE);
     }
 
     JsonNode status(String sink) {

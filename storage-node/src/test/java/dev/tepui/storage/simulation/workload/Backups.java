@@ -21,8 +21,7 @@ final class Backups implements Workload {
             String arn = scenario.recovery.backUp(Scenario.TABLE);
             long end = scenario.loop.nowMicros();
             String copy = scenario.newId("restored");
-            scenario.recovery.restore(arn, copy);
-            if (!scenario.recovery.awaitRestore(copy)) {
+            if (!scenario.recovery.awaitRestore(copy, () -> scenario.recovery.restore(arn, copy))) {
                 return;
             }
             Map<String, JsonNode> items = scenario.tables.consume(copy);

@@ -43,16 +43,8 @@ final class BulkPuts implements Workload {
                     {'S3Bucket': 'files', 'S3KeyPrefix': '%s', 'InputFormat': 'DYNAMODB_JSON'}, \
                     'OutputS3Configuration': {'S3Bucket': 'files', 'S3KeyPrefix': 'reports', 'OutputType': ['ERROR']}}\
                     """.formatted(Scenario.TABLE, scenario.newId("token"), prefix);
-            String arn = scenario.world
-                    .await(
-                            "the start of a bulk put",
-                            () -> scenario.client
-                                    .persistently("StartBulkPutItems", request)
-                                    .expecting("ResourceInUseException"),
-                            Response::isSuccess)
-                    .text("/BulkOperationDescription/BulkOperationArn");
             CompletableFuture<Void> overwrites = scenario.loop.main().spawn("overwriter", this::overwriteNewItems);
-            Optional<JsonNode> job = Jobs.await(scenario, "BulkOperation", arn);
+            Optional<JsonNode> job = Jobs.run(scenario, "BulkOperation", () -> start(request));
             isRunning = false;
             overwrites.join();
             if (job.isPresent()) {
@@ -65,6 +57,13 @@ final class BulkPuts implements Workload {
             }
             untouched.clear();
         });
+    }
+
+    private Response start(String request) {
+        return scenario.world.await(
+                "the start of a bulk put",
+                () -> scenario.client.persistently("StartBulkPutItems", request).expecting("ResourceInUseException"),
+                Response::isSuccess);
     }
 
     /** Overwrites records as soon as they appear. A record that is applied again would undo that. */

@@ -42,13 +42,10 @@ final class Exports implements Workload {
     }
 
     private void export(String table) {
-        Response response = start(scenario, table, "");
-        if (response.isSuccess()) {
-            Jobs.await(scenario, "Export", response.text("/ExportDescription/ExportArn"))
-                    .filter(job -> !job.path("TableId")
-                            .asText()
-                            .equals(scenario.tables.describe(table).text("/Table/TableId")))
-                    .ifPresent(job -> scenario.loop.reach(Situation.EXPORT_OUTLIVED_TABLE));
-        }
+        Jobs.run(scenario, "Export", () -> start(scenario, table, ""))
+                .filter(job -> !job.path("TableId")
+                        .asText()
+                        .equals(scenario.tables.describe(table).text("/Table/TableId")))
+                .ifPresent(job -> scenario.loop.reach(Situation.EXPORT_OUTLIVED_TABLE));
     }
 }

@@ -48,11 +48,11 @@ final class Indexes implements Workload {
         } else {
             kinds.put(name, "GlobalSecondary");
             String key = scenario.loop.pick(List.of("g", "v"));
-            String index = Tables.index(name, key, scenario.loop.pick(List.of("ALL", "KEYS_ONLY")));
+            String index = NewTable.index(name, key, scenario.loop.pick(List.of("ALL", "KEYS_ONLY")));
             update(
                     name,
                     "'AttributeDefinitions': [%s], 'GlobalSecondaryIndexUpdates': [{'Create': %s}]"
-                            .formatted(Tables.attribute(key), index),
+                            .formatted(NewTable.attribute(key), index),
                     true);
         }
         scenario.world.await("the backfill of " + name, () -> status(name).equals("ACTIVE"));

@@ -3,9 +3,12 @@ package dev.tepui.storage.simulation.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.simulation.cluster.Response;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/** Waits for exports, imports and bulk puts. */
+/** Runs exports, imports and bulk puts. */
 final class Jobs {
     private Jobs() {}
 
@@ -14,8 +17,15 @@ final class Jobs {
      * crashed during it, which is the only permitted failure.
      *
      * @param kind as in the name of the operation
+     * @param start sends the request that starts the job; the result is also empty if that is rejected
      */
-    static Optional<JsonNode> await(Scenario scenario, String kind, String arn) {
+    static Optional<JsonNode> run(Scenario scenario, String kind, Supplier<Response> start) {
+        BooleanSupplier mayFail = scenario.world.watchCrashes();
+        Response started = start.get();
+        if (!started.isSuccess()) {
+            return Optional.empty();
+        }
+        String arn = started.body().findValue(kind + "Arn").asText();
         JsonNode job = scenario.world.await(
                 "the job " + arn,
                 () -> scenario.client
@@ -25,7 +35,7 @@ final class Jobs {
                         .elements()
                         .next(),
                 described -> !described.path(kind + "Status").asText().equals("IN_PROGRESS"));
-        if (job.path("FailureCode").asText().equals("MemberCrashed") && scenario.world.hasCrashedRepeatedly()) {
+        if (job.path("FailureCode").asText().equals("MemberCrashed") && mayFail.getAsBoolean()) {
             return Optional.empty();
         }
         assertThat(job.path(kind + "Status").asText())

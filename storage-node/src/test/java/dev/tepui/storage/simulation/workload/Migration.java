@@ -104,7 +104,7 @@ final class Migration implements Workload {
         String declaration = """
                 {'resource': 'migrated', 'definition': {%s}, 'migration': {'reverseReplication': true, \
                 'source': {'tableName': 'source', 'region': 'us-west-2'}, 'primary': '%s'}}\
-                """.formatted(Tables.definition(TABLE), primary);
+                """.formatted(new NewTable(TABLE), primary);
         scenario.pool
                 .change("PUT", "/v1/tables/" + TABLE, declaration.replace('\'', '"'))
                 .expecting();

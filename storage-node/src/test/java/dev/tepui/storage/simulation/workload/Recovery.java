@@ -5,6 +5,7 @@ import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
+import java.util.function.BooleanSupplier;
 
 /** Backs up and restores the tables of one pool. Every method blocks. */
 public final class Recovery {
@@ -54,6 +55,7 @@ public final class Recovery {
      * @param source the members of {@code restoreFrom}
      */
     public boolean restoreInPlace(String table, String source) {
+        BooleanSupplier mayFail = world.watchCrashes();
         JsonNode id = tables.state(table).get("id");
         String request =
                 "{'tableId': %s, 'restoreFrom': {%s}}".formatted(id, source).replace('\'', '"');
@@ -62,7 +64,7 @@ public final class Recovery {
                 () -> pool.change("PUT", "/v1/restores/" + table, request)
                                         .text("/message")
                                         .contains("crashed twice")
-                                && world.hasCrashedRepeatedly()
+                                && mayFail.getAsBoolean()
                         || !tables.state(table).get("id").equals(id));
         return !tables.state(table).get("id").equals(id);
     }
@@ -101,13 +103,15 @@ public final class Recovery {
                 "TableInUseException");
     }
 
-    /** Waits for a restore. Returns false if it has failed after crashes, which deletes the table. */
-    boolean awaitRestore(String table) {
+    /** Runs a restore to its end. Returns false if it has failed after crashes, which deletes the table. */
+    boolean awaitRestore(String table, Runnable start) {
+        BooleanSupplier mayFail = world.watchCrashes();
+        start.run();
         return world.await(
                         "the restore of " + table,
                         () -> tables.describe(table),
                         described -> described.text("/Table/TableStatus").equals("ACTIVE")
-                                || !described.isSuccess() && world.hasCrashedRepeatedly())
+                                || !described.isSuccess() && mayFail.getAsBoolean())
                 .isSuccess();
     }
 }

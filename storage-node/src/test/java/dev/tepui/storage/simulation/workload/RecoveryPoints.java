@@ -3,12 +3,14 @@ package dev.tepui.storage.simulation.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Restores the shared table to random seconds, directly or through an export and an import. */
 final class RecoveryPoints implements Workload {
@@ -32,6 +34,7 @@ final class RecoveryPoints implements Workload {
             long second = scenario.epochSeconds();
             // An export of the present makes the pool archive at once.
             export(null);
+            // The pool's clock may still be in the second before.
             scenario.world.await(
                     "a recovery point after " + second,
                     () -> window().path("LatestRestorableDateTime").asLong() >= second - 1);
@@ -63,8 +66,7 @@ final class RecoveryPoints implements Workload {
             }
             scenario.loop.reach(Situation.EXPORT_IMPORTED);
         } else {
-            scenario.recovery.restore(Scenario.TABLE, second, copy);
-            if (!scenario.recovery.awaitRestore(copy)) {
+            if (!scenario.recovery.awaitRestore(copy, () -> scenario.recovery.restore(Scenario.TABLE, second, copy))) {
                 return;
             }
             scenario.loop.reach(Situation.POINT_IN_TIME_RESTORED);
@@ -78,14 +80,13 @@ final class RecoveryPoints implements Workload {
     /** Returns the prefix of the data files. */
     private Optional<String> export(Long secondOrNull) {
         String time = secondOrNull == null ? "" : ", 'ExportTime': " + secondOrNull;
-        String arn = scenario.world
+        Supplier<Response> start = () -> scenario.world
                 .await(
                         "the start of an export",
                         () -> Exports.start(scenario, Scenario.TABLE, time),
                         response -> secondOrNull != null || response.isSuccess())
-                .expecting()
-                .text("/ExportDescription/ExportArn");
-        return Jobs.await(scenario, "Export", arn)
+                .expecting();
+        return Jobs.run(scenario, "Export", start)
                 .map(job -> job.path("ExportManifest").asText().replace("manifest-summary.json", "data/"));
     }
 
@@ -94,9 +95,9 @@ final class RecoveryPoints implements Workload {
         String request = """
                 {'S3BucketSource': {'S3Bucket': 'files', 'S3KeyPrefix': '%s'}, 'InputFormat': 'DYNAMODB_JSON', \
                 'InputCompressionType': 'GZIP', 'ClientToken': '%s', 'TableCreationParameters': {%s}}\
-                """.formatted(prefix, table, Tables.definition(table));
-        String arn = scenario.tables.change("ImportTable", request).text("/ImportTableDescription/ImportArn");
-        return Jobs.await(scenario, "Import", arn).isPresent();
+                """.formatted(prefix, table, new NewTable(table));
+        return Jobs.run(scenario, "Import", () -> scenario.tables.change("ImportTable", request))
+                .isPresent();
     }
 
     @Override

@@ -20,7 +20,7 @@ final class Recreation implements Workload {
     public void run() {
         scenario.requireVersion(PoolVersion.SAFEGUARDS);
         scenario.repeat(() -> {
-            scenario.createTable(TABLE, Tables.definition(TABLE));
+            scenario.createTable(new NewTable(TABLE));
             ledger.addSome();
             ledger.check();
             scenario.tables.delete(TABLE);

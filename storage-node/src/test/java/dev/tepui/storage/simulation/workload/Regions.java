@@ -44,14 +44,7 @@ final class Regions implements Workload {
 
     @Override
     public void prepare() {
-        String index = ", 'LocalSecondaryIndexes': [{'IndexName': 'local', 'KeySchema': [%s, %s], "
-                        .formatted(Tables.key("pk", "HASH"), Tables.key("g", "RANGE"))
-                + "'Projection': {'ProjectionType': 'ALL'}}]";
-        scenario.createTable(
-                TABLE,
-                Tables.sortedDefinition(TABLE)
-                                .replace(Tables.attribute("sk"), Tables.attribute("sk") + ", " + Tables.attribute("g"))
-                        + index);
+        scenario.createTable(new NewTable(TABLE).sorted().locallyIndexedBy("g"));
         if (scenario.has(Feature.EXPIRY)) {
             scenario.tables.enableExpiry(TABLE);
         }
@@ -160,13 +153,14 @@ final class Regions implements Workload {
             tables(pool).checkIndexes(TABLE);
         }
         if (sharesItems) {
-            scenario.tables.awaitEqual(Scenario.TABLE, other());
-            tables(other()).checkIndexes(Scenario.TABLE);
+            scenario.tables.checkReplica(Scenario.TABLE, other());
         }
         scenario.loop.reach(Situation.REGIONS_CONVERGED);
     }
 
     private void checkLastWrites(Map<String, JsonNode> items) {
+        // Until it has reached all zones, such a member may give a write the wrong clock's time.
+        boolean mayUseWrongClock = scenario.loop.situations().containsKey(Situation.STARTED_BESIDE_WRONG_CLOCK);
         for (String key : KEYS) {
             List<Write> ofKey =
                     writes.stream().filter(write -> write.key().equals(key)).toList();
@@ -176,7 +170,8 @@ final class Regions implements Workload {
                     .max();
             if (lastBegin.isPresent()) {
                 assertThat(ofKey)
-                        .filteredOn(write -> write.endMicros() >= lastBegin.getAsLong() - CLOCK_ERROR_MICROS)
+                        .filteredOn(write ->
+                                mayUseWrongClock || write.endMicros() >= lastBegin.getAsLong() - CLOCK_ERROR_MICROS)
                         .extracting(Write::writer)
                         .as("the last writes of " + key)
                         .contains(Scenario.version(items, key).writer());

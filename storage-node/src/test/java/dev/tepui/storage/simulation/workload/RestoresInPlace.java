@@ -2,7 +2,6 @@ package dev.tepui.storage.simulation.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,7 +22,7 @@ final class RestoresInPlace implements Workload {
 
     @Override
     public void prepare() {
-        scenario.createTable(TABLE, Tables.definition(TABLE));
+        scenario.createTable(new NewTable(TABLE));
     }
 
     @Override
@@ -49,9 +48,7 @@ final class RestoresInPlace implements Workload {
     @Override
     public void check(SortedMap<String, JsonNode> items) {
         if (isGlobal) {
-            SimulatedPool other = scenario.world.pools().getLast();
-            scenario.tables.awaitEqual(TABLE, other);
-            new Tables(scenario.world, other).checkIndexes(TABLE);
+            scenario.tables.checkReplica(TABLE, scenario.world.pools().getLast());
         }
         ledger.check();
     }

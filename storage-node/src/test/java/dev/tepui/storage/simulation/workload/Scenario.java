@@ -27,6 +27,7 @@ public final class Scenario {
     static final String TABLE = "items";
 
     private static final int CLIENTS = 3;
+    private static final int STEP_WAIT_MILLIS = 2_000;
 
     final World world;
     final EventLoop loop;
@@ -106,9 +107,12 @@ public final class Scenario {
         repeat(pauseMaxMillis, writesEndMillis, round);
     }
 
-    /** Runs an operation at least once, and often or rarely after that. */
+    /** Runs an operation at least once, and often or rarely after that. It may begin at a rare step of another one. */
     void repeat(Runnable operation) {
-        repeat(millis / loop.pick(List.of(1, 2, 6)), endMillis, operation);
+        repeat(millis / loop.pick(List.of(1, 2, 6)), endMillis, () -> {
+            loop.faultPoints().observe(loop.chance(0.3) ? STEP_WAIT_MILLIS : 0);
+            operation.run();
+        });
     }
 
     private void repeat(int pauseMaxMillis, long untilMillis, Runnable round) {
@@ -136,19 +140,16 @@ public final class Scenario {
     }
 
     /** Creates a table for one workload, with most of the stream, index and recovery that this seed uses. */
-    void createTable(String table, String members) {
-        boolean isIndexed = mayUse(Feature.INDEXES);
-        String stream = mayUse(Feature.STREAMS) ? ", " + StreamReplay.SPECIFICATION : "";
-        String index = isIndexed ? ", 'GlobalSecondaryIndexes': [" + Tables.index("by-g", "g", "ALL") + "]" : "";
-        String attribute = Tables.attribute("g");
-        boolean needsAttribute = isIndexed && !members.contains(attribute);
-        tables.create(
-                table,
-                (needsAttribute ? members.replace("ions': [", "ions': [" + attribute + ", ") : members)
-                        + stream
-                        + index);
+    void createTable(NewTable table) {
+        if (mayUse(Feature.INDEXES)) {
+            table.indexedBy("g");
+        }
+        if (mayUse(Feature.STREAMS)) {
+            table.with(StreamReplay.SPECIFICATION);
+        }
+        tables.create(table);
         if (mayUse(Feature.RECOVERY_POINTS) || has(Feature.EXPORTS)) {
-            enableRecovery(table);
+            enableRecovery(table.name);
         }
     }
 

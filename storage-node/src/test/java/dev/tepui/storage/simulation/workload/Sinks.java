@@ -41,10 +41,7 @@ final class Sinks implements Workload {
             }
         }
         declare();
-        scenario.world.await(
-                "the sinks",
-                () -> state().path("streamSinks").findValuesAsText("status").stream()
-                        .allMatch("ACTIVE"::equals));
+        scenario.tables.awaitSinks(Scenario.TABLE);
     }
 
     @Override

@@ -24,32 +24,6 @@ public final class Tables {
         client = pool.client();
     }
 
-    /** Returns the members of a CreateTable request. */
-    public static String definition(String table) {
-        return "'TableName': '%s', 'BillingMode': 'PAY_PER_REQUEST', 'AttributeDefinitions': [%s], 'KeySchema': [%s]"
-                .formatted(table, attribute("pk"), key("pk", "HASH"));
-    }
-
-    /** Like {@link #definition}, with the sort key {@code sk}. */
-    public static String sortedDefinition(String table) {
-        return definition(table)
-                .replace(attribute("pk"), attribute("pk") + ", " + attribute("sk"))
-                .replace(key("pk", "HASH"), key("pk", "HASH") + ", " + key("sk", "RANGE"));
-    }
-
-    public static String attribute(String name) {
-        return "{'AttributeName': '" + name + "', 'AttributeType': 'S'}";
-    }
-
-    public static String index(String name, String key, String projection) {
-        return "{'IndexName': '%s', 'KeySchema': [%s], 'Projection': {'ProjectionType': '%s'}}"
-                .formatted(name, key(key, "HASH"), projection);
-    }
-
-    static String key(String name, String type) {
-        return "{'AttributeName': '" + name + "', 'KeyType': '" + type + "'}";
-    }
-
     /** Sends a request whose repetition fails with one of these errors. */
     public Response change(String operation, String request, String... repeated) {
         Response response = client.persistently(operation, request);
@@ -57,12 +31,12 @@ public final class Tables {
     }
 
     public void create(String table) {
-        create(table, definition(table));
+        create(new NewTable(table));
     }
 
-    public void create(String table, String members) {
-        change("CreateTable", "{" + members + "}", "ResourceInUseException");
-        awaitActive(table);
+    public void create(NewTable table) {
+        change("CreateTable", "{" + table + "}", "ResourceInUseException");
+        awaitActive(table.name);
     }
 
     public Response describe(String table) {
@@ -105,6 +79,14 @@ public final class Tables {
         });
     }
 
+    /** Waits until all sinks of a table are active. */
+    public void awaitSinks(String table) {
+        world.await(
+                "the sinks of " + table,
+                () -> state(table).path("streamSinks").findValuesAsText("status").stream()
+                        .allMatch("ACTIVE"::equals));
+    }
+
     /** Adds a replica in another region, and waits until both serve. */
     public void addReplica(String table, SimulatedPool other) {
         world.await("the replica of " + table, () -> {
@@ -133,6 +115,12 @@ public final class Tables {
                 "the regions of " + table + " to converge",
                 () -> scan(table),
                 items -> new Tables(world, other).scan(table).equals(items));
+    }
+
+    /** Like {@link #awaitEqual}, and also checks the indexes in the other region. */
+    void checkReplica(String table, SimulatedPool other) {
+        awaitEqual(table, other);
+        new Tables(world, other).checkIndexes(table);
     }
 
     /** Lets items expire by their attribute {@code expires}. */

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 /** Moves amounts between accounts. Their total is zero in the table and in every copy of it. */
 final class Transfers implements Workload {
     private static final int ACCOUNTS = 6;
+    private static final long LOCKS_MAX_MILLIS = 30_000;
 
     private final Scenario scenario;
 
@@ -51,6 +52,7 @@ final class Transfers implements Workload {
     @Override
     public void check(SortedMap<String, JsonNode> items) {
         checkTotal(Scenario.TABLE, items.values());
+        long begin = scenario.loop.main().nowMillis();
         for (int account = 0; account < ACCOUNTS; account++) {
             String read = "{'TransactItems': [{'Get': {'TableName': '%s', %s}}]}"
                     .formatted(Scenario.TABLE, ItemWrite.key("account-" + account));
@@ -58,5 +60,8 @@ final class Transfers implements Workload {
                     "the release of all locks",
                     () -> scenario.client.once("TransactGetItems", read).isSuccess());
         }
+        assertThat(scenario.loop.main().nowMillis() - begin)
+                .as("the time until all locks are released")
+                .isLessThan(LOCKS_MAX_MILLIS);
     }
 }

@@ -28,7 +28,7 @@ class SimulatedContractTest extends ConsensusContract {
 
     @Override
     void run(Runnable test) {
-        groups = new SimulatedGroups(new Links(loop), directory, command -> {});
+        groups = new SimulatedGroups(new Links(loop), directory);
         loop.run(test).ifPresent(failure -> {
             throw new AssertionError(failure);
         });
