@@ -24,6 +24,7 @@ import dev.tepui.storage.api.request.RequestBudget;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.api.scaling.ScalingOperations;
 import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.storage.api.stream.StreamRetention;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.capacity.TableCapacities;
@@ -193,7 +194,7 @@ public final class Api {
                 pool.router(),
                 settings.region(),
                 pool.clock()::timestampMillis,
-                settings.streamRetentionMillis()));
+                new StreamRetention(pool.clock()::millisOrZero, settings.streamRetentionMillis())));
         Backups backups = pool.backups(parts.objectStores().ofPool() != null);
         others.putAll(BackupOperations.of(pool.tables(), backups, parts.provisioning(), encryption));
         others.putAll(ImportExportOperations.of(model, pool.tables(), backups, encryption));

@@ -18,23 +18,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Finds streams, their shards, and the groups' captures for them. Thread-safe. */
-record StreamLookup(Tables tables, Groups groups, String region, Retention retention) {
-    /**
-     * The retention period of records.
-     *
-     * @param epochMillis the clock
-     */
-    record Retention(LongSupplier epochMillis, long millis) {
-        /** Records before this time may have been trimmed. */
-        long oldestMillis() {
-            return epochMillis.getAsLong() - millis;
-        }
-    }
-
+record StreamLookup(Tables tables, Groups groups, String region, StreamRetention retention) {
     /** A stream with its table. */
     record Found(Table table, TableStream stream) {
         StreamArn arn() {

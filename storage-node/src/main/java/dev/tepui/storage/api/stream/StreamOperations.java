@@ -34,12 +34,11 @@ public final class StreamOperations {
      *
      * @param region the region in stream ARNs
      * @param epochMillis the clock
-     * @param retentionMillis how long records are kept
+     * @param retention how long records are kept
      */
     public static Map<String, Operation> of(
-            Tables tables, Groups groups, String region, LongSupplier epochMillis, long retentionMillis) {
-        StreamLookup streams =
-                new StreamLookup(tables, groups, region, new StreamLookup.Retention(epochMillis, retentionMillis));
+            Tables tables, Groups groups, String region, LongSupplier epochMillis, StreamRetention retention) {
+        StreamLookup streams = new StreamLookup(tables, groups, region, retention);
         return new TreeMap<>(Map.of(
                 "DescribeStream", new DescribeStream(streams),
                 "GetRecords", new GetRecords(streams, epochMillis),

@@ -27,6 +27,7 @@ import dev.tepui.storage.api.request.RequestBudget;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.api.scaling.ScalingOperations;
 import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.storage.api.stream.StreamRetention;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.MemberList;
@@ -182,8 +183,8 @@ public final class TestServer implements AutoCloseable {
 
     /** Starts a server. */
     public TestServer(ApiServerConfig config, AccessGate access) {
-        Map<String, Operation> others =
-                new TreeMap<>(StreamOperations.of(pool, pool, REGION, pool::nowMillis, 86_400_000));
+        Map<String, Operation> others = new TreeMap<>(StreamOperations.of(
+                pool, pool, REGION, pool::nowMillis, new StreamRetention(pool::nowMillis, 86_400_000)));
         // IDs are the same in every run.
         AtomicInteger backupIds = new AtomicInteger();
         Backups backups =

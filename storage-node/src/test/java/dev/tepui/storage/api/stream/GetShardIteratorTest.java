@@ -123,8 +123,9 @@ class GetShardIteratorTest {
     @Test
     void shouldRejectATimestampUntilThePoolIsUpgraded() {
         InMemoryPool old = new InMemoryPool();
-        Operation operation =
-                StreamOperations.of(old, old, "local", old::nowMillis, 1).get("GetShardIterator");
+        Operation operation = StreamOperations.of(
+                        old, old, "local", old::nowMillis, new StreamRetention(old::nowMillis, 1))
+                .get("GetShardIterator");
         byte[] body = JsonObject.of(
                         "StreamArn",
                         arn,
