@@ -37,6 +37,11 @@ final class DatasetLoader {
         long batches = (data.items() - first) / Dataset.BATCH;
         new LoadGenerator(target.address(), client.apply(data.load()), first / Dataset.BATCH)
                 .run(Load.of(batches, CONNECTIONS, PATIENCE));
+        awaitItems(data);
+    }
+
+    /** Waits until the table's item count is that of the dataset. */
+    void awaitItems(Dataset data) throws IOException {
         SingleRequest.awaitResponse(
                 target.address(), client.apply(data.describeTable()), response -> itemCount(response) == data.items());
     }

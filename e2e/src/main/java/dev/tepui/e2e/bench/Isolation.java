@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ final class Isolation {
 
     private final Targets targets;
     private final Size size;
-    private final IsolationPool pool;
+    private final ManagedPool pool;
     private final SmallClient client;
     private final IsolationReport report = new IsolationReport();
     private final RandomItems large;
@@ -49,7 +50,7 @@ final class Isolation {
     /** A load runs for this long before the client starts, and the pool has this long to recover from it. */
     private final Duration lead;
 
-    private Isolation(Targets targets, Size size, IsolationPool pool) {
+    private Isolation(Targets targets, Size size, ManagedPool pool) {
         this.targets = targets;
         this.size = size;
         this.pool = pool;
@@ -60,7 +61,7 @@ final class Isolation {
 
     /** Returns the results as Markdown. */
     static String run(Targets targets, Size size) throws IOException {
-        try (IsolationPool pool = targets.isolationPool()) {
+        try (ManagedPool pool = targets.managedPool("isolation", Map.of())) {
             return new Isolation(targets, size, pool).run();
         }
     }
@@ -222,8 +223,7 @@ final class Isolation {
         int lost = 2;
         members.processes().get(lost).stop(PATIENCE);
         members.loseVolume(lost);
-        pool.start().accept(lost);
-        ChildProcess process = members.processes().get(lost);
+        ChildProcess process = pool.restart(lost);
         process.awaitUntil("the member has started", () -> members.responds(lost, "/live"), PATIENCE);
         CompletableFuture<?> rebuilt = Concurrently.start(() -> {
             process.awaitUntil("the member is rebuilt", () -> members.responds(lost, "/ready"), PATIENCE);

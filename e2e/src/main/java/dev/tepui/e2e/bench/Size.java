@@ -38,6 +38,12 @@ record Size(
         ISOLATION,
         /** One target at increasing table sizes. */
         ITEMS,
+        /** Three cells against one. */
+        CELLS,
+        /** Thousands of tables against one. */
+        TABLES,
+        /** Operations on a large table against the same on a smaller one. */
+        DATA,
         /** Transactions against single writes. */
         TRANSACTIONS,
         /** Reads against the writes that precede them. */
@@ -154,6 +160,41 @@ record Size(
     /** Smoke test of {@link #FLAT}. */
     static final Size FLAT_SMOKE = new Size(Subject.ITEMS, NEXT_TO_NOTHING, BLINK, List.of(1_000L, 10_000L));
 
+    /** Three cells against one. The connections are those to each member. */
+    static final Size CELLS = new Size(
+            Subject.CELLS,
+            new WarmUp(Duration.ofSeconds(4), Duration.ofSeconds(8)),
+            Duration.ofSeconds(6),
+            Duration.ofSeconds(20),
+            List.of(64),
+            List.of(10_000L));
+
+    /** Smoke test of {@link #CELLS}. */
+    static final Size CELLS_SMOKE = new Size(Subject.CELLS, NEXT_TO_NOTHING, Duration.ofSeconds(1), List.of(1_000L));
+
+    /**
+     * DynamoDB's default quota of tables, which stands in for the items. Idle usage covers the slowest periodic task.
+     */
+    static final Size TABLES = new Size(
+            Subject.TABLES,
+            new WarmUp(Duration.ofSeconds(5), Duration.ofSeconds(15)),
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(60),
+            FEW_CONNECTIONS,
+            List.of(2_500L));
+
+    /** Smoke test of {@link #TABLES}. */
+    static final Size TABLES_SMOKE = new Size(Subject.TABLES, NEXT_TO_NOTHING, Duration.ofMillis(500), List.of(20L));
+
+    /** Restart, rebuild, split, move, backup, backfill and restore at increasing table sizes. */
+    static final Size DATA = new Size(Subject.DATA, NEXT_TO_NOTHING, BLINK, List.of(1_000_000L, 10_000_000L));
+
+    /** Like {@link #DATA}, with a tenth of the items. */
+    static final Size LESS_DATA = new Size(Subject.DATA, NEXT_TO_NOTHING, BLINK, List.of(100_000L, 1_000_000L));
+
+    /** Smoke test of {@link #DATA}. */
+    static final Size DATA_SMOKE = new Size(Subject.DATA, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
     /** Transactions compared with single writes, on one and on three members. */
     static final Size TRANSACTIONS =
             new Size(Subject.TRANSACTIONS, UNTIL_SETTLED, Duration.ofSeconds(10), List.of(100_000L));
@@ -265,6 +306,13 @@ record Size(
             case "isolation-smoke" -> ISOLATION_SMOKE;
             case "flat" -> FLAT;
             case "flat-smoke" -> FLAT_SMOKE;
+            case "cells" -> CELLS;
+            case "cells-smoke" -> CELLS_SMOKE;
+            case "tables" -> TABLES;
+            case "tables-smoke" -> TABLES_SMOKE;
+            case "data" -> DATA;
+            case "data-less" -> LESS_DATA;
+            case "data-smoke" -> DATA_SMOKE;
             case "transactions" -> TRANSACTIONS;
             case "transactions-smoke" -> TRANSACTIONS_SMOKE;
             case "freshness" -> FRESHNESS;
@@ -286,10 +334,10 @@ record Size(
             case "graph-smoke" -> GRAPH_SMOKE;
             default ->
                 throw new IllegalArgumentException(
-                        "unknown SIZE " + name + "; use full, smoke, vectors-fewer, peers-long, variants, or one of"
-                                + " peers, targets, flat, transactions, deliveries, sinks, freshness, backups, bulk,"
-                                + " security, global, dax, isolation, vectors and graph, optionally with the suffix"
-                                + " -smoke");
+                        "unknown SIZE " + name + "; use full, smoke, vectors-fewer, data-less, peers-long, variants,"
+                                + " or one of peers, targets, flat, cells, tables, data, transactions, deliveries,"
+                                + " sinks, freshness, backups, bulk, security, global, dax, isolation, vectors and"
+                                + " graph, optionally with the suffix -smoke");
         };
     }
 }

@@ -29,9 +29,9 @@ final class SmallClient {
      */
     record Result(Histogram reads, Histogram writes, long errors, double cpuShare) {}
 
-    private final IsolationPool pool;
+    private final ManagedPool pool;
 
-    SmallClient(IsolationPool pool) {
+    SmallClient(ManagedPool pool) {
         this.pool = pool;
     }
 

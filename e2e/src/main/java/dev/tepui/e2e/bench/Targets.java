@@ -169,12 +169,28 @@ final class Targets implements AutoCloseable {
     }
 
     /** Like {@link #sinkPool}, with one group, of the first of the {@link #variants} if there is one. */
-    IsolationPool isolationPool() {
+    ManagedPool managedPool(String name, Map<String, String> settings) {
+        return managedPool(name, 3, this::memberOptions, settings);
+    }
+
+    /** A pool with a group for each cell. So many members would compile for too long with the optimizing compiler. */
+    ManagedPool cells(int cells) {
+        return managedPool(
+                "cells-" + cells,
+                3 * cells,
+                ProjectFiles::fastStartOptions,
+                Map.of("TEPUI_GROUPS", Integer.toString(cells)));
+    }
+
+    private ManagedPool managedPool(
+            String name, int members, Function<ProjectFiles, List<String>> optionsOf, Map<String, String> settings) {
         Variant variant = variants().stream().findFirst().orElseGet(() -> variant(""));
-        List<String> options = memberOptions(variant.checkout());
+        List<String> options = optionsOf.apply(variant.checkout());
+        Map<String, String> environment = new HashMap<>(variant.environment());
+        environment.putAll(settings);
         StandalonePool pool = StandalonePool.start(
-                variant.checkout(), work.resolve("isolation"), 3, options, addresses -> variant.environment());
-        return new IsolationPool(pool, member -> pool.restart(member, variant.checkout(), options));
+                variant.checkout(), work.resolve(name), members, options, addresses -> environment);
+        return new ManagedPool(pool, variant.checkout(), options);
     }
 
     /** A new Kafka broker. The caller closes it. */

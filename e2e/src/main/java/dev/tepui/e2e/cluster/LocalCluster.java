@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class LocalCluster implements AutoCloseable {
     private static final ObjectKey DEFAULT_POOL = new ObjectKey("default", "default");
 
     private final LocalClusterOptions options;
+    private final Duration refresh;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private KubernetesClient client;
     private Kubelet kubelet;
@@ -63,13 +65,20 @@ public final class LocalCluster implements AutoCloseable {
     private URI operatorEndpoint;
     private Optional<InetSocketAddress> exposed = Optional.empty();
 
-    private LocalCluster(LocalClusterOptions options) {
+    private LocalCluster(LocalClusterOptions options, Duration refresh) {
         this.options = options;
+        this.refresh = refresh;
     }
 
     /** Starts all components; on failure, nothing is left running. Blocks for a few seconds. */
     public static LocalCluster start(LocalClusterOptions options) {
-        LocalCluster cluster = new LocalCluster(options);
+        // There are few resources, so their status can be refreshed often.
+        return start(options, Duration.ofSeconds(2));
+    }
+
+    /** Like {@link #start(LocalClusterOptions)}, with the interval at which the operator refreshes each status. */
+    public static LocalCluster start(LocalClusterOptions options, Duration refresh) {
+        LocalCluster cluster = new LocalCluster(options, refresh);
         try {
             cluster.startParts();
             return cluster;
@@ -187,9 +196,8 @@ public final class LocalCluster implements AutoCloseable {
         environment.put("TEPUI_NODE_IMAGE", LocalClusterOptions.STORAGE_NODE_IMAGE);
         environment.put("TEPUI_DEFAULT_POOL_ZONES", String.join(",", ZONES));
         environment.put("TEPUI_POOL_AUTHENTICATION", "Required");
-        // There are few resources, so their status can be refreshed often.
         for (String kind : List.of("POOL", "TABLE", "BACKUP")) {
-            environment.put("TEPUI_" + kind + "_REFRESH", "2s");
+            environment.put("TEPUI_" + kind + "_REFRESH", refresh.toString());
         }
         environment.put("TEPUI_DEFAULT_POOL_OBJECT_STORE", OBJECT_STORE);
         environment.put("TEPUI_PROVISIONING_URL", operatorEndpoint.toString());

@@ -19,17 +19,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * A bootstrapped, ready pool whose members are local processes, one per zone. It uses fsync and the memory settings of
- * a pod, but runs without Kubernetes and the operator, so the pool creates its tables itself. Each member has its own
- * loopback address. The object store is a directory. It has three groups unless the caller sets {@code TEPUI_GROUPS}.
+ * A bootstrapped, ready pool whose members are local processes, in cells of three. It uses fsync and the memory
+ * settings of a pod, but runs without Kubernetes and the operator, so the pool creates its tables itself. Each member
+ * has its own loopback address. The object store is a directory. It has three groups unless the caller sets
+ * {@code TEPUI_GROUPS}.
  */
 public final class StandalonePool implements AutoCloseable {
+    private static final List<String> ZONES = List.of("a", "b", "c");
     private static final int API_PORT = 8000;
     private static final int ADMIN_PORT = 8020;
     private static final int LAMBDA_PORT = 8040;
@@ -39,9 +44,9 @@ public final class StandalonePool implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     /** One storage node. */
-    private record Member(String zone, String address) {
+    private record Member(String zone, int cell, String address) {
         String name() {
-            return "standalone-" + zone + "-0";
+            return "standalone-" + zone + "-" + cell;
         }
     }
 
@@ -56,9 +61,14 @@ public final class StandalonePool implements AutoCloseable {
         this.directory = directory;
         this.settings = settings;
         this.subnet = Subnet.claim(directory.resolve("addresses"));
-        for (int i = 0; i < size; i++) {
-            String zone = String.valueOf((char) ('a' + i));
-            members.add(new Member(zone, subnet.addressOf(zone)));
+        addMembers(size);
+    }
+
+    private void addMembers(int count) {
+        for (int i = 0; i < count; i++) {
+            String zone = ZONES.get(members.size() % ZONES.size());
+            int cell = members.size() / ZONES.size();
+            members.add(new Member(zone, cell, subnet.addressOf(cell == 0 ? zone : zone + cell)));
         }
     }
 
@@ -67,7 +77,7 @@ public final class StandalonePool implements AutoCloseable {
      *
      * @param project a checkout that has been built
      * @param directory the directory for data and logs, created if it does not exist
-     * @param size the number of members, one or three
+     * @param size the number of members: one, or a multiple of three
      */
     public static StandalonePool start(ProjectFiles project, Path directory, int size) {
         return start(project, directory, size, List.of());
@@ -150,6 +160,28 @@ public final class StandalonePool implements AutoCloseable {
         return started;
     }
 
+    /** Starts another cell, to which groups then begin to move. */
+    public void addCell(ProjectFiles project, List<String> jvmOptions) {
+        addMembers(ZONES.size());
+        for (int i = processes.size(); i < members.size(); i++) {
+            processes.add(start(members.get(i), project, jvmOptions));
+        }
+        awaitAll("GET", "/live", "");
+        String placement = "{\"members\":\"%s\",\"cells\":%d}".formatted(memberList(), members.size() / ZONES.size());
+        await(0, "PUT", "/v1/members", placement);
+    }
+
+    /** Waits until the pool has at least this many groups, and none is being split or has to move. */
+    public void awaitPlacement(int groups, Duration patience) {
+        BooleanSupplier isSettled = () -> {
+            JsonNode placement = parse(status(0)).path("placement");
+            return placement.path("groups").size() >= groups
+                    && placement.path("left").asInt() == 0
+                    && !placement.has("split");
+        };
+        processes.getFirst().awaitUntil("all groups are in their places", isSettled, patience);
+    }
+
     /** Kills a member and waits until it has exited. {@link #restart} starts it again. */
     public void kill(int index) {
         processes.get(index).kill();
@@ -186,9 +218,13 @@ public final class StandalonePool implements AutoCloseable {
     }
 
     private static boolean isNewest(String status) {
+        JsonNode version = parse(status).path("poolVersion");
+        return version.path("current").equals(version.path("known"));
+    }
+
+    private static JsonNode parse(String json) {
         try {
-            JsonNode version = JSON.readTree(status).path("poolVersion");
-            return version.path("current").equals(version.path("known"));
+            return JSON.readTree(json);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
@@ -239,9 +275,14 @@ public final class StandalonePool implements AutoCloseable {
         }
     }
 
+    private String memberList() {
+        return members.stream()
+                .sorted(Comparator.comparing(Member::zone))
+                .map(member -> member.zone() + "/" + member.address())
+                .collect(Collectors.joining(","));
+    }
+
     private Map<String, String> environment(Member member) {
-        List<String> all =
-                members.stream().map(each -> each.zone() + "/" + each.address()).toList();
         return Map.of(
                 "TEPUI_POOL",
                 "standalone",
@@ -252,7 +293,7 @@ public final class StandalonePool implements AutoCloseable {
                 "TEPUI_ADDRESS",
                 member.address(),
                 "TEPUI_MEMBERS",
-                String.join(",", all),
+                memberList(),
                 "TEPUI_DATA_DIR",
                 directory.resolve(member.name()).toString(),
                 "TEPUI_OBJECT_STORE",

@@ -31,17 +31,29 @@ public record ProcessUsage(Duration cpu, long residentKib, int threads) {
             String stat = Files.readString(directory.resolve("stat"));
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
             long ticks = Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME]);
-            long resident = Files.readAllLines(directory.resolve("status")).stream()
-                    .filter(line -> line.startsWith("VmRSS:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
-                    .sum();
             return new ProcessUsage(
                     Duration.ofMillis(ticks * 1_000 / TICKS_PER_SECOND),
-                    resident,
+                    kibibytes(directory, "VmRSS:"),
                     Integer.parseInt(fields[NUM_THREADS]));
         } catch (IOException e) {
             throw new UncheckedIOException("process " + process.pid() + " has exited; see its log", e);
         }
+    }
+
+    /** Returns the most memory that has been resident since a running process started. */
+    public static long peakResidentKib(ChildProcess process) {
+        try {
+            return kibibytes(Path.of("/proc", Long.toString(process.pid())), "VmHWM:");
+        } catch (IOException e) {
+            throw new UncheckedIOException("process " + process.pid() + " has exited; see its log", e);
+        }
+    }
+
+    private static long kibibytes(Path directory, String field) throws IOException {
+        return Files.readAllLines(directory.resolve("status")).stream()
+                .filter(line -> line.startsWith(field))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
+                .sum();
     }
 
     /** Returns the sum of both usages. */

@@ -1,9 +1,11 @@
 package dev.tepui.e2e.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.SystemTest;
+import dev.tepui.e2e.process.CpuQuota;
 import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -82,6 +84,25 @@ class BenchmarkSmokeTest {
     void shouldMeasureATableThatGrows() throws IOException {
         assertThat(report(Size.FLAT_SMOKE))
                 .contains("| 1,000 | Query |", "| 10,000 | Query |", "| 10,000 | UpdateItem |");
+    }
+
+    @Slow
+    @Test
+    void shouldCompareThreeCellsWithOne() throws IOException {
+        assumeTrue(CpuQuota.isAvailable(), "control groups need root");
+        assertThat(report(Size.CELLS_SMOKE)).contains("| GetItem strong |", "| PutItem, Zipf-distributed keys |");
+    }
+
+    @Slow
+    @Test
+    void shouldCompareManyTablesWithOne() throws IOException {
+        assertThat(report(Size.TABLES_SMOKE)).contains("| PutItem, p99 ms |", "| CreateTable until ACTIVE, ms |");
+    }
+
+    @Slow
+    @Test
+    void shouldMeasureOperationsOnALargeTable() throws IOException {
+        assertThat(report(Size.DATA_SMOKE)).contains("| rebuild | 1,000 |", "| restore | 1,000 |");
     }
 
     @Slow

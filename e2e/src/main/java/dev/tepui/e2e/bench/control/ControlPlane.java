@@ -2,12 +2,6 @@ package dev.tepui.e2e.bench.control;
 
 import dev.tepui.e2e.kube.loop.ObjectKey;
 import dev.tepui.e2e.pool.FakePool;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +16,10 @@ import org.HdrHistogram.Histogram;
  * resource has changed; and the effect of a hanging pool on other pools.
  */
 final class ControlPlane {
-    private static final String API_VERSION = "tepui.dev/v1alpha1";
-    private static final String TABLE = "Table";
-    private static final String POOL = "StoragePool";
+    static final String TABLE = "Table";
+    static final String POOL = "StoragePool";
 
-    private static final String TABLE_YAML = """
+    static final String TABLE_YAML = """
             apiVersion: tepui.dev/v1alpha1
             kind: Table
             metadata:
@@ -61,14 +54,14 @@ final class ControlPlane {
             """;
 
     /** Spec changes that restart no member. */
-    private static final String TABLE_CHANGE = "{\"spec\":{\"deletionProtectionEnabled\":true}}";
+    static final String TABLE_CHANGE = "{\"spec\":{\"deletionProtectionEnabled\":true}}";
 
     private static final String POOL_CHANGE = "{\"spec\":{\"timeToLive\":{\"sweepRate\":777}}}";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final String READY_TARGET = "p99 < 10";
 
-    private final KubernetesClient client;
+    private final Resources resources;
     private final OperatorRun operator;
     private final FakePool poolOfTables;
     private final Scale scale;
@@ -77,7 +70,7 @@ final class ControlPlane {
     private final List<ObjectKey> poolKeys;
 
     ControlPlane(FakeCluster cluster, Scale scale) {
-        this.client = cluster.client();
+        this.resources = new Resources(cluster.client());
         this.operator = cluster.operator();
         this.poolOfTables = cluster.poolOfTables();
         this.scale = scale;
@@ -91,33 +84,34 @@ final class ControlPlane {
     /** The results as Markdown. */
     String run() {
         try (Load load = new Load();
-                ResourceAwaiter tables = new ResourceAwaiter(client, API_VERSION, TABLE);
-                ResourceAwaiter pools = new ResourceAwaiter(client, API_VERSION, POOL)) {
-            apply(pools, pool(FakeCluster.TABLES), POOL_YAML);
+                ResourceAwaiter tables = new ResourceAwaiter(resources.client(), Resources.API_VERSION, TABLE);
+                ResourceAwaiter pools = new ResourceAwaiter(resources.client(), Resources.API_VERSION, POOL)) {
+            resources.apply(pools, pool(FakeCluster.TABLES), POOL_YAML);
             pools.await(PATIENCE);
             addMemory("one pool");
             measure(
                     "Tables applied at once → Ready",
                     READY_TARGET,
                     tables,
-                    () -> load.atOnce(tableKeys, key -> apply(tables, key, TABLE_YAML)));
+                    () -> load.atOnce(tableKeys, key -> resources.apply(tables, key, TABLE_YAML)));
             measure(
                     "Tables deleted at once → removed",
                     "",
                     tables,
-                    () -> load.atOnce(tableKeys, key -> delete(tables, key)));
+                    () -> load.atOnce(tableKeys, key -> resources.delete(tables, key)));
             String steadily = "Tables applied, " + scale.tablesPerSecond() + " per second → Ready";
             measure(
                     steadily,
                     READY_TARGET,
                     tables,
-                    () -> load.paced(tableKeys, scale.tablesPerSecond(), key -> apply(tables, key, TABLE_YAML)));
+                    () -> load.paced(
+                            tableKeys, scale.tablesPerSecond(), key -> resources.apply(tables, key, TABLE_YAML)));
             int most = poolKeys.size() - scale.later();
             measure(
                     "StoragePools applied at once → Ready",
                     READY_TARGET,
                     pools,
-                    () -> load.atOnce(poolKeys.subList(0, most), key -> apply(pools, key, POOL_YAML)));
+                    () -> load.atOnce(poolKeys.subList(0, most), key -> resources.apply(pools, key, POOL_YAML)));
             measure(
                     "further StoragePools applied, " + Scale.LATER_PER_SECOND + " per second → Ready",
                     READY_TARGET,
@@ -125,7 +119,7 @@ final class ControlPlane {
                     () -> load.paced(
                             poolKeys.subList(most, poolKeys.size()),
                             Scale.LATER_PER_SECOND,
-                            key -> apply(pools, key, POOL_YAML)));
+                            key -> resources.apply(pools, key, POOL_YAML)));
             awaitQuiet();
             addMemory("all Tables and pools");
             OperatorCounters before = operator.work();
@@ -152,8 +146,8 @@ final class ControlPlane {
         allPools.add(pool(FakeCluster.TABLES));
         Map<ObjectKey, Long> tableGenerations = new ConcurrentHashMap<>();
         Map<ObjectKey, Long> poolGenerations = new ConcurrentHashMap<>();
-        load.atOnce(tableKeys, key -> tableGenerations.put(key, change(TABLE, key, TABLE_CHANGE)));
-        load.atOnce(allPools, key -> poolGenerations.put(key, change(POOL, key, POOL_CHANGE)));
+        load.atOnce(tableKeys, key -> tableGenerations.put(key, resources.change(TABLE, key, TABLE_CHANGE)));
+        load.atOnce(allPools, key -> poolGenerations.put(key, resources.change(POOL, key, POOL_CHANGE)));
         long start = System.nanoTime();
         tableGenerations.forEach((key, generation) -> tables.expectReady(key, generation, start));
         poolGenerations.forEach((key, generation) -> pools.expectReady(key, generation, start));
@@ -174,34 +168,8 @@ final class ControlPlane {
                 "one Table per other pool applied while the largest pool hangs → Ready",
                 READY_TARGET,
                 tables,
-                () -> load.atOnce(others, key -> apply(tables, key, TABLE_YAML)));
+                () -> load.atOnce(others, key -> resources.apply(tables, key, TABLE_YAML)));
         poolOfTables.resume();
-    }
-
-    private void apply(ResourceAwaiter awaited, ObjectKey key, String yaml) {
-        awaited.expectReady(key, 1, System.nanoTime());
-        client.resource(Serialization.unmarshal(
-                        yaml.formatted(key.namespace(), key.name()), GenericKubernetesResource.class))
-                .serverSideApply();
-    }
-
-    private void delete(ResourceAwaiter awaited, ObjectKey key) {
-        awaited.expectDeleted(key, System.nanoTime());
-        resource(TABLE, key).delete();
-    }
-
-    /** Patches a resource and returns its new generation. */
-    private long change(String kind, ObjectKey key, String mergePatch) {
-        return resource(kind, key)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), mergePatch)
-                .getMetadata()
-                .getGeneration();
-    }
-
-    private Resource<GenericKubernetesResource> resource(String kind, ObjectKey key) {
-        return client.genericKubernetesResources(API_VERSION, kind)
-                .inNamespace(key.namespace())
-                .withName(key.name());
     }
 
     private static ObjectKey pool(String namespace) {

@@ -1,5 +1,7 @@
 package dev.tepui.e2e.bench.control;
 
+import dev.tepui.e2e.cluster.LocalCluster;
+import dev.tepui.e2e.cluster.LocalClusterOptions;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -23,8 +25,16 @@ public final class ControlPlaneMain {
 
     static String run(ProjectFiles project, Scale scale) throws IOException {
         Path work = Files.createTempDirectory("tepui-bench");
-        try (FakeCluster cluster = new FakeCluster(project, work, scale)) {
-            return new ControlPlane(cluster, scale).run();
+        try {
+            if (scale.hasRealMembers()) {
+                try (LocalCluster cluster =
+                        LocalCluster.start(LocalClusterOptions.product(work, project), scale.refresh())) {
+                    return new ManyTables(cluster, scale).run();
+                }
+            }
+            try (FakeCluster cluster = new FakeCluster(project, work, scale)) {
+                return new ControlPlane(cluster, scale).run();
+            }
         } finally {
             DirectoryTree.delete(work);
         }

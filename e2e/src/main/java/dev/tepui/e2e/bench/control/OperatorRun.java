@@ -104,6 +104,10 @@ final class OperatorRun implements AutoCloseable {
     }
 
     private String scrape() {
+        return scrape(metrics);
+    }
+
+    static String scrape(URI metrics) {
         try {
             return HTTP.send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString())
                     .body();

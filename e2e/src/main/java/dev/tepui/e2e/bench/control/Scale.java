@@ -22,14 +22,27 @@ record Scale(int tables, int tablesPerSecond, int namespaces, int later, Duratio
     /** The scale of the smoke test. */
     static final Scale SMOKE = new Scale(20, 40, 5, 1, Duration.ofMillis(500), 2);
 
+    /** DynamoDB's default quota of tables, in one pool. */
+    static final Scale TABLES = new Scale(2_500, 0, 0, 0, Duration.ofSeconds(30), 2);
+
+    /** Smoke test of {@link #TABLES}. */
+    static final Scale TABLES_SMOKE = new Scale(20, 0, 0, 0, Duration.ofMillis(500), 2);
+
+    /** Whether the only pool has real members. */
+    boolean hasRealMembers() {
+        return namespaces == 0;
+    }
+
     /** The scale that an argument of {@code make bench} names. */
     static Scale named(String name) {
         return switch (name) {
             case "control-plane" -> FULL;
             case "control-plane-smoke" -> SMOKE;
+            case "control-plane-tables" -> TABLES;
+            case "control-plane-tables-smoke" -> TABLES_SMOKE;
             default ->
                 throw new IllegalArgumentException(
-                        "unknown SIZE " + name + "; use control-plane or control-plane-smoke");
+                        "unknown SIZE " + name + "; use control-plane or control-plane-tables, optionally with -smoke");
         };
     }
 }

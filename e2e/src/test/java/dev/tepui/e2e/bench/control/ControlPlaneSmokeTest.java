@@ -34,4 +34,13 @@ class ControlPlaneSmokeTest {
                         "| after the restart |",
                         "| one Table per other pool applied while the largest pool hangs → Ready | 5 |");
     }
+
+    @Slow
+    @Test
+    void shouldMeasureManyTablesOnRealMembers() throws IOException {
+        assertThat(ControlPlaneMain.run(ProjectFiles.find(), Scale.TABLES_SMOKE))
+                .contains(
+                        "| first Table applied → Ready | 20 |",
+                        "| operator started → every changed Table Ready | 20 |");
+    }
 }

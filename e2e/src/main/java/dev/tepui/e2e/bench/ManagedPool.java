@@ -1,21 +1,28 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.pool.StandalonePool;
-import java.util.function.IntConsumer;
+import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.e2e.project.ProjectFiles;
+import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * The pool of the {@link Isolation} benchmark.
- *
- * @param start starts a member that has been killed, and does not wait for it
- */
-record IsolationPool(StandalonePool members, IntConsumer start) implements AutoCloseable {
+/** A pool whose members a benchmark stops, starts and adds, with the checkout and the JVM options that they run. */
+record ManagedPool(StandalonePool members, ProjectFiles checkout, List<String> options) implements AutoCloseable {
     private static final Pattern LEADER_CHANGES =
             Pattern.compile("^tepui_raft_leader_changes_total\\S* (\\S+)", Pattern.MULTILINE);
 
     /** Returns a view of the current processes. */
     Target target() {
         return new Target(Targets.THREE_MEMBERS, members.addresses(), members.processes(), members.startUp(), () -> {});
+    }
+
+    /** Stops a member if it runs, and starts it again. Does not wait for it. */
+    ChildProcess restart(int member) {
+        return members.restart(member, checkout, options);
+    }
+
+    void addCell() {
+        members.addCell(checkout, options);
     }
 
     /** Returns the number of leader changes that the first member has seen. */

@@ -1,0 +1,161 @@
+package dev.tepui.e2e.bench;
+
+import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.e2e.process.CpuQuota;
+import dev.tepui.e2e.process.ProcessUsage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * Benchmarks three cells against one, and how evenly three cells share a skewed load. Every member has the same small
+ * CPU quota, so that the members and not the machine are the limit. Clients connect to all members, as behind a
+ * Service.
+ */
+final class CellScaling implements AutoCloseable {
+    private static final int CELLS = 3;
+    private static final int ZONES = 3;
+
+    /** Nine members leave a quarter of two cores for the clients. */
+    private static final double CORES = 0.16;
+
+    /** The skew of the Yahoo! Cloud Serving Benchmark. */
+    private static final double ZIPF_EXPONENT = 0.99;
+
+    private static final double SKEWED_SHARE = 0.5;
+
+    private final Size size;
+    private final Dataset data;
+    private final Dataset other;
+    private final List<CpuQuota> quotas = new ArrayList<>();
+    private final MarkdownTable throughput = new MarkdownTable(
+            "request",
+            "one cell, per s",
+            "three cells",
+            "ratio (≥ 2.4)",
+            "CPU µs, one cell",
+            "three",
+            "ratio (≤ 1.25)");
+    private final MarkdownTable skew =
+            new MarkdownTable("load on three cells", "requests/s", "CPU of the busiest cell ÷ mean (≤ 1.3)");
+
+    private CellScaling(Size size) {
+        this.size = size;
+        data = Dataset.customers(size.items().getFirst());
+        other = data.named("other");
+    }
+
+    /** Returns the results as Markdown. */
+    static String run(Targets targets, Size size) throws IOException {
+        if (!CpuQuota.isAvailable()) {
+            throw new IOException("this benchmark creates control groups, so it must run as root");
+        }
+        try (ManagedPool one = targets.cells(1);
+                ManagedPool three = targets.cells(CELLS);
+                CellScaling benchmark = new CellScaling(size)) {
+            return benchmark.compare(one.target(), three.target());
+        }
+    }
+
+    private String compare(Target one, Target three) throws IOException {
+        List<Workload> workloads = List.of(Workload.getEventual(data), Workload.getStrong(data), Workload.put(data));
+        prepare(one, workloads);
+        prepare(three, workloads);
+        double writes = 0;
+        for (Workload workload : workloads) {
+            Measurement small = saturate(one, workload);
+            Measurement large = saturate(three, workload);
+            for (int round = 1; round < AlternatingRun.ROUNDS; round++) {
+                small = small.plus(saturate(one, workload));
+                large = large.plus(saturate(three, workload));
+            }
+            throughput.add(
+                    "%s | %,.0f | %,.0f | %.2f | %.0f | %.0f | %.2f",
+                    workload.name(),
+                    small.perSecond(),
+                    large.perSecond(),
+                    large.perSecond() / small.perSecond(),
+                    small.cpuMicrosPerRequest(),
+                    large.cpuMicrosPerRequest(),
+                    large.cpuMicrosPerRequest() / small.cpuMicrosPerRequest());
+            writes = large.perSecond();
+        }
+        measureSkew(three, zipf(), SKEWED_SHARE * writes);
+        Workload mostlyOne = new Workload(
+                "PutItem, 90 % to one table",
+                Workload.PUT,
+                0,
+                n -> Workload.put(n % 10 == 0 ? other : data).body().apply(n));
+        measureSkew(three, mostlyOne, SKEWED_SHARE * writes);
+        return throughput.toString() + skew;
+    }
+
+    private void prepare(Target pool, List<Workload> workloads) throws IOException {
+        DatasetLoader loader = new DatasetLoader(pool);
+        loader.create(data);
+        loader.create(other);
+        loader.fill(data, 0);
+        for (Workload workload : workloads) {
+            size.warmUp().warm(pool, pool.addresses(), workload.countingErrors(), connections(pool));
+        }
+        for (ChildProcess member : pool.processes()) {
+            quotas.add(CpuQuota.limit(member, CORES));
+        }
+    }
+
+    private int connections(Target pool) {
+        return size.connections().getLast() * pool.addresses().size();
+    }
+
+    private Measurement saturate(Target pool, Workload workload) throws IOException {
+        return measure(pool, workload, Load.closed(connections(pool), size.measured()));
+    }
+
+    private static Measurement measure(Target pool, Workload workload, Load load) throws IOException {
+        Workload counted = workload.countingErrors();
+        return Measurement.of(pool, counted, new LoadGenerator(pool::addresses, counted, counted.first()), load);
+    }
+
+    /** Writes the item of rank r with a probability that is proportional to r to the power of minus the exponent. */
+    private Workload zipf() {
+        double[] sums = IntStream.rangeClosed(1, (int) data.items())
+                .mapToDouble(rank -> Math.pow(rank, -ZIPF_EXPONENT))
+                .toArray();
+        Arrays.parallelPrefix(sums, Double::sum);
+        SplittableRandom random = new SplittableRandom(1);
+        return new Workload("PutItem, Zipf-distributed keys", Workload.PUT, 0, n -> {
+            int found = Arrays.binarySearch(sums, random.nextDouble(sums[sums.length - 1]));
+            return Workload.put(data).body().apply(found < 0 ? -found - 1 : found);
+        });
+    }
+
+    private void measureSkew(Target pool, Workload workload, double perSecond) throws IOException {
+        double[] before = cpuByCell(pool);
+        Measurement measured = measure(pool, workload, Load.paced(connections(pool), size.steady(), perSecond));
+        double[] after = cpuByCell(pool);
+        var used = IntStream.range(0, CELLS)
+                .mapToDouble(cell -> after[cell] - before[cell])
+                .summaryStatistics();
+        skew.add("%s | %,.0f | %.2f", workload.name(), measured.perSecond(), used.getMax() / used.getAverage());
+    }
+
+    private static double[] cpuByCell(Target pool) {
+        return IntStream.range(0, CELLS)
+                .mapToDouble(cell -> pool.processes().subList(ZONES * cell, ZONES * (cell + 1)).stream()
+                        .map(member -> ProcessUsage.of(member).cpu())
+                        .mapToLong(Duration::toMillis)
+                        .sum())
+                .toArray();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (CpuQuota quota : quotas) {
+            quota.close();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.tepui.e2e.bench;
+
+import dev.tepui.e2e.pool.StandalonePool;
+import dev.tepui.e2e.process.ProcessUsage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Benchmarks the operations whose time grows with the data, on a new pool for each size. The members have the default
+ * memory of a pod, and no client runs beside the operations.
+ */
+final class DataSizeScaling {
+    private static final int CONNECTIONS = 16;
+    private static final Duration PATIENCE = Duration.ofHours(2);
+    private static final IdleThreshold SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), PATIENCE);
+
+    private interface Operation {
+        void run() throws IOException;
+    }
+
+    private final Map<String, Double> smallest = new HashMap<>();
+    private final MarkdownTable results = new MarkdownTable(
+            "operation", "items of 1 KiB", "seconds", "÷ smallest table", "peak resident MiB of a member so far");
+    private ManagedPool pool;
+    private RandomItems table;
+    private String backup;
+
+    /** Returns the results as Markdown. */
+    String run(Targets targets, Size size) throws IOException {
+        for (long items : size.items()) {
+            try (ManagedPool started = targets.managedPool("data-" + items, Map.of())) {
+                pool = started;
+                table = new RandomItems("large", items);
+                measureAll();
+                // The next size needs the space.
+                for (int member = 0; member < pool.members().addresses().size(); member++) {
+                    pool.members().loseVolume(member);
+                }
+            }
+        }
+        return results.toString();
+    }
+
+    private void measureAll() throws IOException {
+        StandalonePool members = pool.members();
+        new DatasetLoader(pool.target()).create(table.keys());
+        measure("load", () -> {
+            new LoadGenerator(members::addresses, table.load(), 0).run(Load.of(table.batches(), CONNECTIONS, PATIENCE));
+            new DatasetLoader(pool.target()).awaitItems(table.keys());
+        });
+        members.processes().get(1).stop(PATIENCE);
+        measure("restart", () -> awaitReady(1));
+        members.loseVolume(2);
+        measure("rebuild", () -> awaitReady(2));
+        measure("split", () -> {
+            members.admin(0, "POST", "/v1/groups/0/split", "");
+            members.awaitPlacement(2, PATIENCE);
+        });
+        measure("move of half the items", () -> {
+            pool.addCell();
+            members.awaitPlacement(2, PATIENCE);
+        });
+        measure("backup", () -> backup = BackupCosts.backUp(pool.target(), table.keys()));
+        measure("backfill", () -> {
+            SingleRequest.send(
+                    pool.target().address(), table.createIndex("owners").request(0));
+            SingleRequest.awaitResponse(
+                    pool.target().address(),
+                    table.keys().describeTable(),
+                    state -> state.contains("owners") && !state.contains("ING\""),
+                    PATIENCE);
+        });
+        SingleRequest.send(
+                pool.target().address(),
+                Workload.forOperation(
+                                "DeleteTable", table.keys().describeTable().body())
+                        .request(0));
+        SETTLED.await(pool.target());
+        measure("restore", () -> BackupCosts.restore(pool.target(), table.keys(), backup));
+    }
+
+    private void awaitReady(int member) {
+        pool.restart(member)
+                .awaitUntil("the member is ready", () -> pool.members().responds(member, "/ready"), PATIENCE);
+    }
+
+    private void measure(String name, Operation operation) throws IOException {
+        long start = System.nanoTime();
+        operation.run();
+        double seconds = (System.nanoTime() - start) / 1e9;
+        long peakKib = pool.members().processes().stream()
+                .mapToLong(ProcessUsage::peakResidentKib)
+                .max()
+                .orElseThrow();
+        double ratio = seconds / smallest.computeIfAbsent(name, first -> seconds);
+        results.add("%s | %,d | %.1f | %.1f | %,d", name, table.keys().items(), seconds, ratio, peakKib / 1024);
+        SETTLED.await(pool.target());
+    }
+}
