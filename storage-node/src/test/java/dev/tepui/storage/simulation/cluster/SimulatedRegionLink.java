@@ -61,6 +61,11 @@ final class SimulatedRegionLink implements RegionLink {
     }
 
     private <T> CompletionStage<T> call(String region, Function<RegionWork, CompletionStage<T>> request) {
+        return process.after(process.random().nextInt(world.regionLatencyMillis + 1))
+                .thenCompose(arrived -> callNow(region, request));
+    }
+
+    private <T> CompletionStage<T> callNow(String region, Function<RegionWork, CompletionStage<T>> request) {
         SimulatedMember peer =
                 world.pools().get(world.regions.indexOf(region)).anyListening().orElse(null);
         SimulatedListeners ports = peer == null ? null : peer.ports();

@@ -29,6 +29,7 @@ public final class World {
     final SimulatedBuckets buckets;
     final SinkReceiver receiver;
     final SimulatedSource source;
+    int regionLatencyMillis;
 
     private final List<SimulatedPool> pools = new ArrayList<>();
 
@@ -92,6 +93,11 @@ public final class World {
                 .toList();
         blocked.forEach(links::block);
         return () -> blocked.forEach(links::unblock);
+    }
+
+    /** Delays each request to another region by up to this time. */
+    public void setRegionLatency(int millis) {
+        regionLatencyMillis = millis;
     }
 
     public Runnable partitionRegions() {

@@ -24,11 +24,18 @@ final class Regions implements Workload {
     private static final String TABLE = "global";
     private static final List<String> KEYS = List.of("k-0", "k-1", "k-2", "k-3", "k-4", "k-5");
 
+    private static final List<Integer> LATENCIES_MILLIS = List.of(0, 300, 1_500);
+
     /** Writes that are further apart are ordered in the same way by the clocks of both regions. */
     private static final long CLOCK_ERROR_MICROS = 1_000_000;
 
-    /** {@code writer} is null for a deletion, and for an item that expires. */
-    private record Write(String key, String writer, long beginMicros, long endMicros) {}
+    /**
+     * A write of one item.
+     *
+     * @param writer null for a deletion, and for an item that expires
+     * @param mayBeMisdated whether a member may have given it the time of a wrong clock
+     */
+    private record Write(String key, String writer, long beginMicros, long endMicros, boolean mayBeMisdated) {}
 
     private final Scenario scenario;
     private final List<Write> writes = new ArrayList<>();
@@ -58,6 +65,7 @@ final class Regions implements Workload {
         if (hasLeft) {
             return;
         }
+        scenario.world.setRegionLatency(scenario.loop.pick(LATENCIES_MILLIS));
         CompletableFuture<Void> here = scenario.loop.main().spawn("writer", () -> write(scenario.client));
         scenario.requireVersion(PoolVersion.DISASTER_RECOVERY);
         CompletableFuture<Void> shared = scenario.loop.main().spawn("replica", () -> {
@@ -136,7 +144,9 @@ final class Regions implements Workload {
     private void record(Response response, boolean isEffective, String key, String writer, long beginMicros) {
         if (response.isSuccess() || response.isUnknown()) {
             boolean isCertain = response.isSuccess() && isEffective;
-            writes.add(new Write(key, writer, beginMicros, isCertain ? scenario.loop.nowMicros() : Request.UNKNOWN));
+            long endMicros = isCertain ? scenario.loop.nowMicros() : Request.UNKNOWN;
+            boolean mayBeMisdated = scenario.loop.situations().containsKey(Situation.STARTED_BESIDE_WRONG_CLOCK);
+            writes.add(new Write(key, writer, beginMicros, endMicros, mayBeMisdated));
         }
     }
 
@@ -159,19 +169,17 @@ final class Regions implements Workload {
     }
 
     private void checkLastWrites(Map<String, JsonNode> items) {
-        // Until it has reached all zones, such a member may give a write the wrong clock's time.
-        boolean mayUseWrongClock = scenario.loop.situations().containsKey(Situation.STARTED_BESIDE_WRONG_CLOCK);
         for (String key : KEYS) {
             List<Write> ofKey =
                     writes.stream().filter(write -> write.key().equals(key)).toList();
             OptionalLong lastBegin = ofKey.stream()
-                    .filter(write -> write.endMicros() != Request.UNKNOWN)
+                    .filter(write -> write.endMicros() != Request.UNKNOWN && !write.mayBeMisdated())
                     .mapToLong(Write::beginMicros)
                     .max();
             if (lastBegin.isPresent()) {
                 assertThat(ofKey)
-                        .filteredOn(write ->
-                                mayUseWrongClock || write.endMicros() >= lastBegin.getAsLong() - CLOCK_ERROR_MICROS)
+                        .filteredOn(write -> write.mayBeMisdated()
+                                || write.endMicros() >= lastBegin.getAsLong() - CLOCK_ERROR_MICROS)
                         .extracting(Write::writer)
                         .as("the last writes of " + key)
                         .contains(Scenario.version(items, key).writer());
