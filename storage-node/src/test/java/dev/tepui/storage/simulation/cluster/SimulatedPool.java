@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 public final class SimulatedPool {
     private static final List<String> ZONES = List.of("a", "b", "c");
 
+    int latencyMillis;
     private final World world;
     private final String region;
     private final SimulatedGroups groups;
@@ -167,6 +168,11 @@ public final class SimulatedPool {
                 .filter(member -> member.ports() != null && member.ports().isListening())
                 .toList();
         return listening.isEmpty() ? Optional.empty() : Optional.of(world.loop.pick(listening));
+    }
+
+    /** Delays each request from this pool to another region by up to this time. */
+    public void setLatency(int millis) {
+        latencyMillis = millis;
     }
 
     public Client client() {

@@ -25,6 +25,7 @@ final class SimulatedRegionLink implements RegionLink {
     private static final long TIMEOUT_MILLIS = 10_000;
 
     private final World world;
+    private final SimulatedPool pool;
     private final String here;
     private final SimulatedProcess process;
     private final Supplier<OptionalLong> poolMillis;
@@ -32,6 +33,7 @@ final class SimulatedRegionLink implements RegionLink {
 
     SimulatedRegionLink(World world, SimulatedMember member, Scheduler scheduler, Supplier<OptionalLong> poolMillis) {
         this.world = world;
+        this.pool = member.pool();
         this.here = member.pool().region();
         this.process = member.process();
         this.poolMillis = poolMillis;
@@ -61,7 +63,7 @@ final class SimulatedRegionLink implements RegionLink {
     }
 
     private <T> CompletionStage<T> call(String region, Function<RegionWork, CompletionStage<T>> request) {
-        return process.after(process.random().nextInt(world.regionLatencyMillis + 1))
+        return process.after(process.random().nextInt(pool.latencyMillis + 1))
                 .thenCompose(arrived -> callNow(region, request));
     }
 

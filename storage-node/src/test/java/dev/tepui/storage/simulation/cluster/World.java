@@ -29,7 +29,6 @@ public final class World {
     final SimulatedBuckets buckets;
     final SinkReceiver receiver;
     final SimulatedSource source;
-    int regionLatencyMillis;
 
     private final List<SimulatedPool> pools = new ArrayList<>();
 
@@ -93,11 +92,6 @@ public final class World {
                 .toList();
         blocked.forEach(links::block);
         return () -> blocked.forEach(links::unblock);
-    }
-
-    /** Delays each request to another region by up to this time. */
-    public void setRegionLatency(int millis) {
-        regionLatencyMillis = millis;
     }
 
     public Runnable partitionRegions() {

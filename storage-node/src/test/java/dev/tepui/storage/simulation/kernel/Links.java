@@ -103,6 +103,8 @@ public final class Links {
                 timeoutMillis);
         if (from != loop.main() && loop.chance(duplicatedShare)) {
             from.execute(() -> send(from, toOrNull, handler::get), loop.random().nextInt(LATE_MAX_MICROS));
+            // Over TCP, a request arrives twice only if its sender knows that the outcome is uncertain.
+            from.execute(() -> response.completeExceptionally(new OperationalException("the connection was reset")), 0);
         }
         send(
                 from,

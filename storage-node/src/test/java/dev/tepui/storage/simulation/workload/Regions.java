@@ -24,7 +24,7 @@ final class Regions implements Workload {
     private static final String TABLE = "global";
     private static final List<String> KEYS = List.of("k-0", "k-1", "k-2", "k-3", "k-4", "k-5");
 
-    private static final List<Integer> LATENCIES_MILLIS = List.of(0, 300, 1_500);
+    private static final List<Integer> LATENCIES_MILLIS = List.of(0, 100, 3_000);
 
     /** Writes that are further apart are ordered in the same way by the clocks of both regions. */
     private static final long CLOCK_ERROR_MICROS = 1_000_000;
@@ -65,7 +65,7 @@ final class Regions implements Workload {
         if (hasLeft) {
             return;
         }
-        scenario.world.setRegionLatency(scenario.loop.pick(LATENCIES_MILLIS));
+        scenario.world.pools().forEach(pool -> pool.setLatency(scenario.loop.pick(LATENCIES_MILLIS)));
         CompletableFuture<Void> here = scenario.loop.main().spawn("writer", () -> write(scenario.client));
         scenario.requireVersion(PoolVersion.DISASTER_RECOVERY);
         CompletableFuture<Void> shared = scenario.loop.main().spawn("replica", () -> {
