@@ -18,8 +18,8 @@ public final class EventLoop {
     /** The epoch time at which every simulation begins. */
     public static final long START_EPOCH_MILLIS = 1_800_000_000_000L;
 
-    /** Many times as many as the longest run needs. Tasks that schedule each other without a delay reach it. */
-    private static final long EVENTS_MAX = 20_000_000;
+    /** The events of one simulated second. Tasks that schedule each other without a delay reach it. */
+    private static final long EVENTS_MAX = 5_000_000;
 
     private static final long SETTLING_MICROS = 4_000_000;
 
@@ -43,6 +43,7 @@ public final class EventLoop {
     private SimulatedProcess current;
     private long nowMicros;
     private long scheduled;
+    private long scheduledBeforeSecond;
     private long digest;
     private volatile Throwable failure;
 
@@ -66,9 +67,12 @@ public final class EventLoop {
 
     private void runNextEvent() {
         Event event = events.poll();
-        if (event == null || scheduled > EVENTS_MAX) {
-            fail(new AssertionError(event == null ? "all threads are blocked" : "the run has too many events"));
+        if (event == null || scheduled - scheduledBeforeSecond > EVENTS_MAX) {
+            fail(new AssertionError(event == null ? "all threads are blocked" : "one second has too many events"));
             return;
+        }
+        if (event.dueMicros() / 1_000_000 > nowMicros / 1_000_000) {
+            scheduledBeforeSecond = scheduled;
         }
         nowMicros = Math.max(nowMicros, event.dueMicros());
         current = event.owner();
