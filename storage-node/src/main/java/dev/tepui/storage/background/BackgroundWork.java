@@ -169,6 +169,7 @@ public final class BackgroundWork implements AutoCloseable {
                 tables::current,
                 () -> pool.leadsWithTime(Replica.CATALOGUE),
                 runner);
+        pool.locals().onCatalogueChanges(tableWork::wake);
         trimming = trimming(pool, runner, streamRetentionMillis);
         regions = new RegionWork(pool, runner, executor, parts.regions());
         migrations = new MigrationWork(pool, runner, migrationParts(parts, migrationSources, limits));

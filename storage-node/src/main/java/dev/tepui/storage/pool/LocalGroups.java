@@ -61,6 +61,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     private CatchUpTracker catchUp;
     private volatile ProvisionedTables provisioned = ProvisionedTables.of(NO_TABLES);
     private volatile ChangeListener changes = (group, table) -> {};
+    private volatile Runnable catalogueListener = () -> {};
     private volatile Runnable split = () -> {};
 
     /** Notified when a group has recorded new changes of a table. Must not block. */
@@ -158,6 +159,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         }
         if (group == Replica.CATALOGUE) {
             local.machine.listen(placements::learn);
+            local.machine.listen(changed -> catalogueListener.run());
         }
         return local.machine;
     }
@@ -230,6 +232,11 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     /** Sets the listener that is notified of new changes in all groups. */
     public void onChanges(ChangeListener listener) {
         changes = listener;
+    }
+
+    /** Sets the listener that is notified of changes of the catalogue. It must not block. */
+    public void onCatalogueChanges(Runnable listener) {
+        catalogueListener = listener;
     }
 
     /** Recomputes which replicas may serve eventually consistent reads. Called periodically. */

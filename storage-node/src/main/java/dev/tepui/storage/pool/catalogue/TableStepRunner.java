@@ -4,10 +4,14 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -22,6 +26,9 @@ import org.slf4j.LoggerFactory;
 public final class TableStepRunner {
     private static final Logger LOG = LoggerFactory.getLogger(TableStepRunner.class);
     private static final long PERIOD_MILLIS = 200;
+
+    /** An unchanged table can need a step only because time has passed, so it is examined this rarely. */
+    private static final long SETTLED_MILLIS = 5_000;
 
     /** The retry delay of a step that waits for other work. A waiting table frees its slot for other tables. */
     private static final long WAIT_MILLIS = 300;
@@ -39,6 +46,13 @@ public final class TableStepRunner {
     private final Map<Integer, Long> waiting = new ConcurrentHashMap<>();
     private final PeriodicTask task;
 
+    /** Also set until the start, so that no round runs earlier. */
+    private final AtomicBoolean isWoken = new AtomicBoolean(true);
+
+    // Confined to the scheduler's thread.
+    private final Set<Table> settled = Collections.newSetFromMap(new IdentityHashMap<>());
+    private long settledSinceMillis;
+
     /** Creates the runner; {@link #start} starts it. */
     public TableStepRunner(
             List<TableStep> steps, Supplier<Catalogue> catalogue, BooleanSupplier leading, Scheduler scheduler) {
@@ -51,7 +65,20 @@ public final class TableStepRunner {
 
     /** Starts polling for work. */
     public void start() {
+        isWoken.set(false);
         task.start();
+    }
+
+    /** Looks for work at once. Does not block, so it may be called while the catalogue is being changed. */
+    public void wake() {
+        if (isWoken.compareAndSet(false, true)) {
+            scheduler.schedule(
+                    () -> {
+                        isWoken.set(false);
+                        round();
+                    },
+                    0);
+        }
     }
 
     /** Stops polling. */
@@ -62,20 +89,38 @@ public final class TableStepRunner {
     private void round() {
         long now = scheduler.nowMillis();
         waiting.values().removeIf(until -> until <= now);
+        if (now - settledSinceMillis >= SETTLED_MILLIS) {
+            settled.clear();
+            settledSinceMillis = now;
+        }
         if (leading.getAsBoolean()) {
-            catalogue.get().allTables().forEach(this::poll);
+            Catalogue current = catalogue.get();
+            for (Table table : current.allTables()) {
+                if (!settled.contains(table) && !waiting.containsKey(table.number())) {
+                    poll(table, current);
+                }
+            }
         }
     }
 
-    private void poll(Table table) {
-        if (waiting.containsKey(table.number())) {
-            return;
-        }
+    private void poll(Table table, Catalogue before) {
+        // The steps of a hidden generation also depend on other tables.
+        boolean isSettled = !table.generation().isHidden();
         for (TableStep step : steps) {
-            if (step.isNeeded(table) && task.monitor().runningSubtasks() < TABLES_MAX) {
+            boolean isNeeded = step.isNeeded(table);
+            isSettled &= !isNeeded;
+            if (isNeeded && task.monitor().runningSubtasks() < TABLES_MAX) {
                 String generation = table.generation().isHidden() ? " number=" + table.number() : "";
-                task.fork("table=" + table.name() + generation, () -> take(step, table));
+                task.fork("table=" + table.name() + generation, () -> take(step, table))
+                        .thenRun(() -> {
+                            if (catalogue.get() != before) {
+                                wake();
+                            }
+                        });
             }
+        }
+        if (isSettled) {
+            settled.add(table);
         }
     }
 

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.util.ThreadId;
 import com.alipay.sofa.jraft.util.Utils;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -64,6 +65,11 @@ final class JRaftFields {
     static Replicator replicator(NodeImpl leader, PeerId follower) {
         ThreadId replicator = ((ReplicatorGroup) REPLICATORS.get(leader)).getReplicator(follower);
         return replicator == null ? null : (Replicator) replicator.getData();
+    }
+
+    /** Returns the replicators of all followers and learners; none if the replica does not lead. */
+    static List<ThreadId> replicators(NodeImpl leader) {
+        return ((ReplicatorGroup) REPLICATORS.get(leader)).listReplicators();
     }
 
     /** Records that the follower has acknowledged a message that was sent at the given {@link Utils#monotonicMs}. */

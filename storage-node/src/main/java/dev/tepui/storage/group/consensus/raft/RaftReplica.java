@@ -34,6 +34,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     private final RaftMessenger messenger;
     private final SuspendDetector suspendDetector;
     private final AtomicInteger inFlight = new AtomicInteger();
+    private final CommitNotice commitNotice = new CommitNotice();
     private final Set<Proposal> outstanding = ConcurrentHashMap.newKeySet();
     private final ProposalBatches batches = new ProposalBatches(this::apply);
     private final Set<CompletableFuture<Void>> barriers = ConcurrentHashMap.newKeySet();
@@ -111,6 +112,10 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
             inFlight.decrementAndGet();
             if (outcome instanceof Applied) {
                 commitLatency.record(System.nanoTime() - began);
+                // A table change waits until the member that serves it has applied it.
+                if (group == CATALOGUE) {
+                    commitNotice.send(node);
+                }
             }
         });
         batches.add(new Task(ByteBuffer.wrap(command), proposal));
