@@ -24,6 +24,7 @@ import dev.tepui.storage.node.metrics.AccessMetrics;
 import dev.tepui.storage.node.metrics.AntiEntropyMetrics;
 import dev.tepui.storage.node.metrics.ArchiveMetrics;
 import dev.tepui.storage.node.metrics.CertificateMetrics;
+import dev.tepui.storage.node.metrics.DeletedTableCleanup;
 import dev.tepui.storage.node.metrics.DeliveryMetrics;
 import dev.tepui.storage.node.metrics.RegionMetrics;
 import dev.tepui.storage.node.metrics.RequestMetrics;
@@ -56,7 +57,6 @@ import dev.tepui.storage.wire.shape.ApiModel;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -88,6 +88,7 @@ public final class Node implements AutoCloseable {
     private final ArchiveMetrics archiveMetrics = new ArchiveMetrics(metrics);
     private final RequestMetrics requestMetrics = new RequestMetrics(metrics, tableMetrics);
     private final RegionMetrics regionMetrics = new RegionMetrics(metrics);
+    private final DeletedTableCleanup metricsCleanup = new DeletedTableCleanup();
     private final ReadinessLog readinessLog = new ReadinessLog();
     private final NodeScheduler scheduler;
     private final Machine machine;
@@ -410,12 +411,13 @@ public final class Node implements AutoCloseable {
         // Refreshes the local groups, too.
         readinessLog.poll(readiness(), scheduler.nowMillis());
         failures = pool.failures();
-        Set<String> existing = pool.locals().catalogue().tables().keySet();
-        requestMetrics.retainTables(existing);
-        tableMetrics.retainTables(existing);
-        deliveryMetrics.retainTables(existing);
-        archiveMetrics.retainTables(existing);
-        regionMetrics.retainTables(existing);
+        metricsCleanup.poll(pool.locals().catalogue(), scheduler.nowMillis(), existing -> {
+            requestMetrics.retainTables(existing);
+            tableMetrics.retainTables(existing);
+            deliveryMetrics.retainTables(existing);
+            archiveMetrics.retainTables(existing);
+            regionMetrics.retainTables(existing);
+        });
         pool.hotKeys().counters().refresh();
     }
 

@@ -5,6 +5,7 @@ import dev.tepui.storage.group.vector.HnswCache;
 import dev.tepui.storage.group.vector.HnswFiles;
 import dev.tepui.storage.group.vector.VectorMemory;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.task.Pacer;
@@ -35,7 +36,7 @@ public final class LocalVectors {
 
     private final VectorMemory memory;
     private final HnswCache cache;
-    private final Supplier<Catalogue> catalogue;
+    private final Supplier<List<IndexSchema>> indexes;
     private final Supplier<Collection<GroupVectors>> groups;
     private volatile boolean hasVectorIndexes;
     private volatile int missing;
@@ -58,7 +59,7 @@ public final class LocalVectors {
             Supplier<Collection<GroupVectors>> groups) {
         this.memory = memory;
         this.cache = cache;
-        this.catalogue = catalogue;
+        this.indexes = new CatalogueView<>(catalogue, LocalVectors::schemasOf);
         this.groups = groups;
     }
 
@@ -68,7 +69,7 @@ public final class LocalVectors {
      */
     public void syncIndexes() {
         boolean isAwaited = awaited;
-        List<IndexSchema> schemas = schemas();
+        List<IndexSchema> schemas = indexes.get();
         // Set first, because loading may take minutes and writes continue meanwhile.
         hasVectorIndexes = !schemas.isEmpty();
         try {
@@ -89,8 +90,8 @@ public final class LocalVectors {
         }
     }
 
-    private List<IndexSchema> schemas() {
-        return catalogue.get().allTables().stream()
+    private static List<IndexSchema> schemasOf(Catalogue catalogue) {
+        return catalogue.allTables().stream()
                 .filter(table -> table.status() != Table.Status.DELETING)
                 .flatMap(table -> table.vectorSchemas().stream())
                 .toList();
@@ -103,7 +104,7 @@ public final class LocalVectors {
      */
     public boolean areLoaded() {
         awaited = true;
-        if (!loaded && schemas().isEmpty()) {
+        if (!loaded && indexes.get().isEmpty()) {
             loaded = true;
         }
         return loaded;
@@ -132,7 +133,7 @@ public final class LocalVectors {
     public void saveGraphs() {
         // Until the replicas have caught up, groups and tables may be missing whose files are still needed.
         if (awaited) {
-            cache.save(groups.get(), schemas());
+            cache.save(groups.get(), indexes.get());
         }
     }
 

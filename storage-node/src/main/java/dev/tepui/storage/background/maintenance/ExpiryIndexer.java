@@ -2,6 +2,7 @@ package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -49,6 +50,7 @@ public final class ExpiryIndexer {
     private final Groups groups;
     private final BackgroundBudget budget;
     private final Supplier<Catalogue> catalogue;
+    private final Supplier<List<Table>> expiring;
     private final IntPredicate leads;
     private final PeriodicTask task;
 
@@ -72,6 +74,7 @@ public final class ExpiryIndexer {
         this.groups = groups;
         this.budget = runner.budget();
         this.catalogue = catalogue;
+        this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
         this.leads = leads;
         this.task = new PeriodicTask("ttl-indexing", PERIOD_MILLIS, runner, this::round);
     }
@@ -90,8 +93,7 @@ public final class ExpiryIndexer {
     private CompletionStage<Void> round() {
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
         GroupLayout layout = groups.layout();
-        List<Table> tables = catalogue.get().tables().values().stream()
-                .filter(table -> table.timeToLive().desiredAttribute() != null)
+        List<Table> tables = expiring.get().stream()
                 .filter(table ->
                         !table.timeToLive().isSettled() || !layout.splits().isEmpty())
                 .toList();

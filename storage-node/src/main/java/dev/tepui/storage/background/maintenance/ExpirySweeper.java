@@ -2,6 +2,7 @@ package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -18,12 +19,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -34,6 +37,11 @@ import java.util.stream.IntStream;
  */
 public final class ExpirySweeper {
     private static final long PERIOD_MILLIS = 1_000;
+
+    /** With more tables than this, one without expired items is searched less often than every second. */
+    private static final int SEARCHES_PER_SECOND = 25;
+
+    private static final int PAUSE_MAX_SECONDS = 30;
 
     /** Items per log entry, as in BatchWriteItem, so that large items do not delay other writes for long. */
     private static final int BATCH_ITEMS = 25;
@@ -77,9 +85,12 @@ public final class ExpirySweeper {
     /** A table's turn in one group, which ends at {@code untilMillis}. */
     private record Turn(int group, Table table, long nowSeconds, long untilMillis, long lagSeconds) {}
 
-    /** The scan state: scans start at {@code fromSeconds}, and the last full scan was at {@code sinceSeconds}. */
-    private record Search(long fromSeconds, long sinceSeconds) {
-        static final Search ALL = new Search(0, 0);
+    /**
+     * Scans start at {@code fromSeconds}. The last full one was at {@code sinceSeconds}, the last of all at
+     * {@code endedSeconds}.
+     */
+    private record Search(long fromSeconds, long sinceSeconds, long endedSeconds) {
+        static final Search ALL = new Search(0, 0, 0);
 
         long from(long nowSeconds) {
             // The clock may have moved in either direction.
@@ -87,13 +98,14 @@ public final class ExpirySweeper {
         }
 
         Search foundNothingMore(long fromNow, long nowSeconds) {
-            return new Search(nowSeconds - SEARCH_BACK_SECONDS, fromNow == 0 ? nowSeconds : sinceSeconds);
+            return new Search(nowSeconds - SEARCH_BACK_SECONDS, fromNow == 0 ? nowSeconds : sinceSeconds, nowSeconds);
         }
     }
 
     private final Parts parts;
     private final PeriodicTask task;
     private final SweepBudget budget;
+    private final Supplier<List<Table>> expiring;
 
     private final Map<GroupTable, Search> searches = new ConcurrentHashMap<>();
     private final Map<Integer, Long> lags = new ConcurrentHashMap<>();
@@ -102,6 +114,7 @@ public final class ExpirySweeper {
     /** Creates the worker; {@link #start} starts it. */
     public ExpirySweeper(Parts parts) {
         this.parts = parts;
+        this.expiring = new CatalogueView<>(parts.catalogue(), Catalogue::expiringTables);
         this.budget = new SweepBudget(parts.runner()::nowMillis);
         this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, parts.runner(), this::round);
     }
@@ -125,9 +138,8 @@ public final class ExpirySweeper {
     private void round() {
         Catalogue catalogue = parts.catalogue().get();
         OptionalLong now = parts.poolMillis().get();
-        List<Table> tables = new ArrayList<>(catalogue.tables().values().stream()
-                .filter(table ->
-                        table.timeToLive().desiredAttribute() != null && table.status() != Table.Status.DELETING)
+        List<Table> tables = new ArrayList<>(expiring.get().stream()
+                .filter(table -> table.status() != Table.Status.DELETING)
                 .filter(table -> !table.isWriteProtected())
                 .toList());
         List<Integer> led = IntStream.range(0, parts.groups().count())
@@ -135,9 +147,8 @@ public final class ExpirySweeper {
                 .boxed()
                 .toList();
         lags.keySet().retainAll(led);
-        searches.keySet()
-                .removeIf(place -> !led.contains(place.group())
-                        || tables.stream().noneMatch(table -> table.number() == place.table()));
+        Set<Integer> numbers = tables.stream().map(Table::number).collect(Collectors.toSet());
+        searches.keySet().removeIf(place -> !led.contains(place.group()) || !numbers.contains(place.table()));
         if (now.isEmpty() || led.isEmpty()) {
             return;
         }
@@ -156,7 +167,12 @@ public final class ExpirySweeper {
     /** Completes with the greatest lag of the tables, in seconds. */
     private CompletionStage<Long> sweep(int group, List<Table> tables, long nowSeconds) {
         CompletionStage<Long> lag = CompletableFuture.completedFuture(0L);
+        int pauseSeconds = Math.min(tables.size() / SEARCHES_PER_SECOND, PAUSE_MAX_SECONDS);
         for (Table table : tables) {
+            Search last = searches.getOrDefault(new GroupTable(group, table.number()), Search.ALL);
+            if (Math.abs(nowSeconds - last.endedSeconds()) < pauseSeconds) {
+                continue;
+            }
             lag = lag.thenCompose(
                     before -> sweep(group, table, nowSeconds, parts.runner().nowMillis() + PERIOD_MILLIS)
                             .thenApply(here -> Math.max(before, here)));

@@ -133,6 +133,13 @@ public record Catalogue(
                         .toList();
     }
 
+    /** The tables that have, or are about to have, a time to live. */
+    public List<Table> expiringTables() {
+        return tables.values().stream()
+                .filter(table -> table.timeToLive().desiredAttribute() != null)
+                .toList();
+    }
+
     /** The table or hidden generation with that identifier, or null. */
     public Table withId(String id) {
         return allTables().stream()

@@ -34,6 +34,9 @@ import java.util.function.Supplier;
  * catalogue's records. Groups that do not respond are ignored. Methods never block, and their stages never fail.
  */
 public final class TableStates {
+    /** Each table takes several reads of every group, which would otherwise fill the queues that clients need. */
+    private static final int TABLES_AT_ONCE = 16;
+
     /** A higher value would suggest completion. */
     private static final int PERCENT_MAX = 99;
 
@@ -140,13 +143,20 @@ public final class TableStates {
 
     /** The states in the order of the tables. */
     CompletionStage<List<State>> of(Collection<Table> tables) {
-        return all(
-                tables,
-                table -> state(table)
-                        .thenCombine(
-                                MigrationState.of(
-                                        groups, table, parts.poolMillis().get()),
-                                State::with));
+        List<Table> listed = List.copyOf(tables);
+        List<State> states = new ArrayList<>();
+        CompletionStage<?> done = CompletableFuture.completedFuture(null);
+        for (int first = 0; first < listed.size(); first += TABLES_AT_ONCE) {
+            List<Table> some = listed.subList(first, Math.min(first + TABLES_AT_ONCE, listed.size()));
+            done = done.thenCompose(before -> all(some, this::stateWithMigration))
+                    .thenAccept(states::addAll);
+        }
+        return done.thenApply(complete -> states);
+    }
+
+    private CompletionStage<State> stateWithMigration(Table table) {
+        return state(table)
+                .thenCombine(MigrationState.of(groups, table, parts.poolMillis().get()), State::with);
     }
 
     /** Why deleting a table would lose writes that another region lacks; null when it would not. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,18 @@ class ExpirySweeperTest {
         assertThat(items("sessions")).isZero();
         assertThat(deleted.get("sessions")).isEqualTo(60);
         assertThat(sweeping.lagSeconds()).isZero();
+    }
+
+    @Test
+    void shouldSearchEachOfManyTablesLessOften() {
+        IntStream.range(1, 100).forEach(number -> create("idle-" + number));
+        time.pass(1_100);
+        put("sessions", 10, 0);
+
+        time.pass(2_000);
+        assertThat(items("sessions")).isEqualTo(10);
+        time.pass(3_000);
+        assertThat(items("sessions")).isZero();
     }
 
     @Test
