@@ -28,6 +28,7 @@ import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.PoolTables;
 import dev.tepui.operator.observe.ResourceRename;
 import dev.tepui.operator.observe.RoleReviews;
+import dev.tepui.operator.observe.TableListings;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.TokenIssuer;
 import dev.tepui.operator.pool.ClientAccess;
@@ -214,6 +215,12 @@ public class Wiring {
         boolean zonesAreKnown = settings.defaultPool().zones().isPresent();
         ResourceRename renaming = new ResourceRename(settings.table().renaming(), clock);
         return new TableObserver(nodes, tokens, claims, renaming, zonesAreKnown);
+    }
+
+    @Produces
+    @Singleton
+    TableListings tableListings(OperatorSettings settings, Clock clock) {
+        return new TableListings(settings.table().refresh(), clock);
     }
 
     @Produces

@@ -79,7 +79,7 @@ public final class FakePool implements AutoCloseable {
         return statusReads.get();
     }
 
-    /** The number of single-table reads by the operator, for all tables. */
+    /** The number of reads by the operator, for all tables. A list reads each table once. */
     public long tableReads() {
         return tableReads.values().stream().mapToLong(Long::longValue).sum();
     }
@@ -229,6 +229,7 @@ public final class FakePool implements AutoCloseable {
             case "GET /v1/tables" -> {
                 ObjectNode all = JSON.createObjectNode();
                 tables.values().forEach(all.putArray("tables")::add);
+                tables.keySet().forEach(listed -> tableReads.merge(listed, 1L, Long::sum));
                 reply(exchange, all);
             }
             case "GET /v1/tables/*" -> {

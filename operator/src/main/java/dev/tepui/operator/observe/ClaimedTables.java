@@ -41,6 +41,13 @@ public final class ClaimedTables {
                 .orElseGet(() -> freeName(cache, pool.namespace(), tableName)));
     }
 
+    /** Whether a resource names the table; false until the cache is set. */
+    public boolean isClaimed(PoolNames pool, String tableName) {
+        return tables.filter(
+                        cache -> !cache.byIndex(BY_TABLE, key(pool, tableName)).isEmpty())
+                .isPresent();
+    }
+
     /** The resource of a table in any pool of the namespace; empty if there is none, or until the cache is set. */
     public Optional<Table> find(String namespace, String tableName) {
         return tables.flatMap(cache -> cache.list(

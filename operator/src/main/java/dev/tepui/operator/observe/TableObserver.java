@@ -56,7 +56,8 @@ public final class TableObserver {
         return new PoolNames(table.getMetadata().getNamespace(), name);
     }
 
-    public ObservedTable observe(Table table, Context<Table> context) {
+    /** Asks the pool for the table's state, unless that is {@code listed}. */
+    public ObservedTable observe(Table table, Optional<TableState> listed, Context<Table> context) {
         PoolNames names = poolOf(table);
         Optional<StoragePool> pool = context.getSecondaryResourcesAsStream(StoragePool.class)
                 .filter(candidate -> PoolNames.of(candidate).equals(names))
@@ -66,7 +67,8 @@ public final class TableObserver {
         // Members that are being stopped respond late or never, and their response is not needed.
         Optional<NodeResponse<TableState>> inPool = access.filter(
                         found -> pool.filter(Member::areBootstrapped).isPresent() && !cascading)
-                .map(found -> nodes.table(found, table.getSpec().getTableName()));
+                .map(found -> listed.<NodeResponse<TableState>>map(NodeResponse.Ok::new)
+                        .orElseGet(() -> nodes.table(found, table.getSpec().getTableName())));
         boolean defaultPoolMissing = pool.isEmpty() && PoolNames.DEFAULT_POOL.equals(names.name());
         List<String> zones = defaultPoolMissing && !zonesAreKnown
                 ? ClusterZones.of(context.getClient().nodes().list().getItems())

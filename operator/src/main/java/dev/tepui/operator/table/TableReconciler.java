@@ -22,6 +22,7 @@ import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RecreatedResources;
+import dev.tepui.operator.observe.TableListings;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
@@ -95,6 +96,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
 
     private final TableObserver observer;
     private final ClaimedTables claimed;
+    private final TableListings listings;
     private final TableApplier applier;
     private final StatusApplier statusApplier;
     private final Settings settings;
@@ -116,9 +118,15 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             Duration refresh) {}
 
     public TableReconciler(
-            TableObserver observer, ClaimedTables claimed, TableApplier applier, Settings settings, Clock clock) {
+            TableObserver observer,
+            ClaimedTables claimed,
+            TableListings listings,
+            TableApplier applier,
+            Settings settings,
+            Clock clock) {
         this.observer = observer;
         this.claimed = claimed;
+        this.listings = listings;
         this.applier = applier;
         this.statusApplier = new StatusApplier(clock);
         this.settings = settings;
@@ -158,7 +166,9 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             statusApplier.write(table, TableStatusOf.paused(table, clock.instant()), context);
             return UpdateControl.noUpdate();
         }
-        ObservedTable observed = observer.observe(table, context).withSecretProblems(secretProblems(table, context));
+        Optional<TableListings.Listed> listed = listings.take(table);
+        ObservedTable observed = observer.observe(table, listed.map(TableListings.Listed::state), context)
+                .withSecretProblems(secretProblems(table, context));
         if (observed.isPoolBrieflyUnreachable()) {
             return UpdateControl.<Table>noUpdate().rescheduleAfter(WHILE_WAITING);
         }
@@ -169,6 +179,10 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
                 settings.defaultPoolObjectStore(),
                 clock.instant().minus(settings.defaultPoolAfter()));
         TablePlan plan = TablePlan.of(withHold(observed, spec), effective, defaultPools);
+        if (listed.isPresent() && !(plan instanceof TablePlan.Keep)) {
+            // A change needs the current state.
+            return UpdateControl.<Table>noUpdate().rescheduleAfter(AT_ONCE);
+        }
         if (applier.tryDiscard(table, plan, context.getClient())) {
             return UpdateControl.<Table>noUpdate().rescheduleAfter(WHILE_CHANGING);
         }
@@ -177,7 +191,11 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         RestoreStatusOf.add(status, observed, applier.perform(RestorePlan.of(observed)), clock.instant());
         boolean outdated = statusApplier.write(table, status, context);
         TableStatusOf.adopted(plan, declared).ifPresent(notice -> statusApplier.report(table, notice, context));
-        return UpdateControl.<Table>noUpdate().rescheduleAfter(outdated ? AT_ONCE : next(status, observed));
+        Duration next = outdated ? AT_ONCE : next(status, observed);
+        if (plan instanceof TablePlan.Keep && next.equals(settings.refresh())) {
+            listings.settle(table, listed.map(TableListings.Listed::at).orElseGet(clock::instant));
+        }
+        return UpdateControl.<Table>noUpdate().rescheduleAfter(next);
     }
 
     private static Map<String, String> secretProblems(Table table, Context<Table> context) {
@@ -197,7 +215,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         if (observer.isManagedByAnotherOperator(table)) {
             return wait(settings.refresh());
         }
-        ObservedTable observed = observer.observe(table, context);
+        ObservedTable observed = observer.observe(table, Optional.empty(), context);
         EffectiveDefinition effective = EffectiveDefinition.of(table.getSpec());
         return switch (TableDeletion.of(observed, effective.definition())) {
             case TableDeletion.Gone gone -> DeleteControl.defaultDelete();

@@ -7,7 +7,9 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.TableState;
+import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.RecreatedResources;
+import dev.tepui.operator.observe.TableListings;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.status.UnclaimedTables;
@@ -21,9 +23,13 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 
-/** Reports the tables of a pool that have no Table resource, and that kubectl therefore does not list. */
+/**
+ * Lists the tables of a pool for {@link TableListings}, and reports those without a resource, which kubectl does not
+ * list.
+ */
 @ControllerConfiguration(
         name = "unclaimed-tables",
         fieldManager = Labels.OPERATOR,
@@ -33,11 +39,22 @@ import java.util.List;
 @Singleton
 public class UnclaimedTablesReconciler implements Reconciler<StoragePool> {
     private final TableObserver observer;
+    private final ClaimedTables claimed;
+    private final TableListings listings;
+    private final Clock clock;
     private final StatusApplier statusApplier;
     private final TableReconciler.Settings settings;
 
-    public UnclaimedTablesReconciler(TableObserver observer, TableReconciler.Settings settings, Clock clock) {
+    public UnclaimedTablesReconciler(
+            TableObserver observer,
+            ClaimedTables claimed,
+            TableListings listings,
+            TableReconciler.Settings settings,
+            Clock clock) {
         this.observer = observer;
+        this.claimed = claimed;
+        this.listings = listings;
+        this.clock = clock;
         this.statusApplier = new StatusApplier(clock);
         this.settings = settings;
     }
@@ -50,8 +67,13 @@ public class UnclaimedTablesReconciler implements Reconciler<StoragePool> {
     @Override
     public UpdateControl<StoragePool> reconcile(StoragePool pool, Context<StoragePool> context) {
         if (!pool.isMarkedForDeletion() && !observer.isManagedByAnotherOperator(pool) && !Annotations.isPaused(pool)) {
-            // The resources are read second, because a resource exists before its table.
-            List<TableState> tables = observer.tables(pool);
+            Instant requested = clock.instant();
+            List<TableState> listed = observer.tables(pool);
+            listings.put(PoolNames.of(pool), requested, listed);
+            List<TableState> tables = listed.stream()
+                    .filter(table -> !claimed.isClaimed(PoolNames.of(pool), table.name()))
+                    .toList();
+            // The cache may lag. The resources are read second, because a resource exists before its table.
             List<Table> resources = tables.isEmpty()
                     ? List.of()
                     : context.getClient()
