@@ -79,9 +79,9 @@ final class CellScaling implements AutoCloseable {
                     small.perSecond(),
                     large.perSecond(),
                     large.perSecond() / small.perSecond(),
-                    small.cpuMicrosPerRequest(),
-                    large.cpuMicrosPerRequest(),
-                    large.cpuMicrosPerRequest() / small.cpuMicrosPerRequest());
+                    cpuMicrosPerSuccess(small),
+                    cpuMicrosPerSuccess(large),
+                    cpuMicrosPerSuccess(large) / cpuMicrosPerSuccess(small));
             writes = large.perSecond();
         }
         measureSkew(three, zipf(), SKEWED_SHARE * writes);
@@ -92,6 +92,12 @@ final class CellScaling implements AutoCloseable {
                 n -> Workload.put(n % 10 == 0 ? other : data).body().apply(n));
         measureSkew(three, mostlyOne, SKEWED_SHARE * writes);
         return throughput.toString() + skew;
+    }
+
+    /** Saturated members reject some requests. */
+    private static double cpuMicrosPerSuccess(Measurement measured) {
+        LoadGenerator.Result result = measured.result();
+        return measured.cpu().toNanos() / 1e3 / (result.requests() - result.refused());
     }
 
     private void prepare(Target pool, List<Workload> workloads) throws IOException {
