@@ -164,12 +164,7 @@ public final class BackgroundWork implements AutoCloseable {
         Tables tables = pool.tables();
         runner = parts.runner();
         Executor executor = runner.lane("delivery", DELIVERY_THREADS);
-        tableWork = new TableStepRunner(
-                tableSteps(parts, streamRetentionMillis),
-                tables::current,
-                () -> pool.leadsWithTime(Replica.CATALOGUE),
-                runner);
-        pool.locals().onCatalogueChanges(tableWork::wake);
+        tableWork = tableWork(parts, streamRetentionMillis);
         trimming = trimming(pool, runner, streamRetentionMillis);
         regions = new RegionWork(pool, runner, executor, parts.regions());
         migrations = new MigrationWork(pool, runner, migrationParts(parts, migrationSources, limits));
@@ -227,6 +222,17 @@ public final class BackgroundWork implements AutoCloseable {
         jobs = new JobScheduler(jobParts, works(parts, limits, crashGuard));
         archiveWork = archiveWork(parts, limits);
         finalArchiving = archiveWork.finalArchiving(peers(pool));
+    }
+
+    private static TableStepRunner tableWork(Parts parts, long streamRetentionMillis) {
+        PoolMember pool = parts.pool();
+        TableStepRunner steps = new TableStepRunner(
+                tableSteps(parts, streamRetentionMillis),
+                pool.tables()::current,
+                () -> pool.leadsWithTime(Replica.CATALOGUE),
+                parts.runner());
+        pool.locals().onCatalogueChanges(steps::wake);
+        return steps;
     }
 
     /** A table takes one step at a time, and earlier steps have priority. */
