@@ -1,7 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
@@ -42,19 +41,16 @@ public final class TimeMarker {
 
     private final Parts parts;
     private final PeriodicTask task;
-    private final Supplier<Boolean> archiving;
 
     // Confined to the scheduler's thread.
     private final Map<Integer, Long> marked = new HashMap<>();
+    private Catalogue catalogue;
+    private boolean archiving;
     private long lastRunMillis;
 
     /** Creates the worker; {@link #start} starts it. */
     public TimeMarker(Parts parts) {
         this.parts = parts;
-        this.archiving = new CatalogueView<>(
-                parts.catalogue(),
-                catalogue -> catalogue.allTables().stream()
-                        .anyMatch(table -> !table.consumers().archives().all().isEmpty()));
         this.task = PeriodicTask.of("time-marking", SECOND_MILLIS, parts.scheduler(), this::round)
                 .withDelay(this::delayMillis);
     }
@@ -71,14 +67,24 @@ public final class TimeMarker {
 
     private void round() {
         lastRunMillis = parts.poolMillis().get().orElse(0);
-        if (lastRunMillis > 0 && archiving.get() && parts.poolVersion().isAtLeast(PoolVersion.BACKUPS)) {
+        if (lastRunMillis > 0 && refreshAndCheckEnabled()) {
             markAll(lastRunMillis - lastRunMillis % SECOND_MILLIS);
         }
     }
 
     private long delayMillis() {
         long untilNext = SECOND_MILLIS - lastRunMillis % SECOND_MILLIS;
-        return archiving.get() ? Math.min(POLL_MILLIS, untilNext) : untilNext;
+        return archiving ? Math.min(POLL_MILLIS, untilNext) : untilNext;
+    }
+
+    private boolean refreshAndCheckEnabled() {
+        Catalogue now = parts.catalogue().get();
+        if (now != catalogue) {
+            catalogue = now;
+            archiving = now.allTables().stream()
+                    .anyMatch(table -> !table.consumers().archives().all().isEmpty());
+        }
+        return archiving && parts.poolVersion().isAtLeast(PoolVersion.BACKUPS);
     }
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */

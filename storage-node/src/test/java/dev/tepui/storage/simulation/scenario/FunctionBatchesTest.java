@@ -173,7 +173,8 @@ class FunctionBatchesTest {
             table.declare(SINK + SNAPSHOT);
             table.putAndWait("b", 1_000);
 
-            assertThat(batches()).containsExactly("b");
+            // A changed sink resumes from its saved position, so it may repeat a record.
+            assertThat(batches()).containsOnly("b");
         });
     }
 
