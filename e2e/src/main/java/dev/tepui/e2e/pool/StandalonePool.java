@@ -23,11 +23,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * A bootstrapped, ready pool whose members are local processes, in cells of three. It uses fsync and the memory
@@ -121,13 +119,7 @@ public final class StandalonePool implements AutoCloseable {
         }
         if (members.size() > 1) {
             awaitAll("GET", "/live", "");
-            // Concurrently, as the operator does.
-            IntStream.range(0, members.size())
-                    .mapToObj(member -> CompletableFuture.runAsync(
-                            () -> await(member, "POST", "/v1/form", "{\"poolId\":\"standalone\"}"),
-                            Thread.ofPlatform().daemon()::start))
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            awaitAll("POST", "/v1/form", "{\"poolId\":\"standalone\"}");
         }
         awaitAll("GET", "/ready", "");
         startUp = Duration.ofNanos(System.nanoTime() - started);

@@ -43,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -322,16 +321,9 @@ public final class PoolApplier {
             return Optional.empty();
         }
         LOG.infof("bootstrapping a pool poolId=%s members=%s", form.poolId(), form.hosts());
-        // Concurrently, because members that get the request after the first election join without their replicas.
-        List<CompletableFuture<NodeResponse<Void>>> calls = form.hosts().stream()
-                .map(host -> CompletableFuture.supplyAsync(
-                        () -> nodes.bootstrap(observed.access().orElseThrow(), host, form.poolId()),
-                        Thread.ofVirtual()::start))
-                .toList();
         boolean all = true;
-        for (int member = 0; member < calls.size(); member++) {
-            String host = form.hosts().get(member);
-            NodeResponse<Void> response = calls.get(member).join();
+        for (String host : form.hosts()) {
+            NodeResponse<Void> response = nodes.bootstrap(observed.access().orElseThrow(), host, form.poolId());
             if (!(response instanceof NodeResponse.Ok<Void>)) {
                 LOG.warnf("cannot bootstrap a member member=%s reason=%s", host, response.describe());
                 all = false;

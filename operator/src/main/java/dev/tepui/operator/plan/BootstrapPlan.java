@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the operator bootstraps a pool.
@@ -32,9 +33,9 @@ import java.util.UUID;
  *       bootstrap and the status update, or the resource was recreated over retained volumes. The operator then trusts
  *       the members. If a majority is bootstrapped or a leader exists, a member that is not bootstrapped has lost its
  *       data and rejoins automatically.
- *   <li>A minority that is bootstrapped under this resource's own UID and has no leader indicates an interrupted
- *       bootstrap, which is completed with the same ID. A minority with a different ID is the remainder of a pool that
- *       lost its majority, and must never be overwritten by a bootstrap.
+ *   <li>A minority of any cell that is bootstrapped under this resource's own UID and has no leader indicates an
+ *       interrupted bootstrap, which is completed with the same ID. A minority with a different ID is the remainder of
+ *       a pool that lost its majority, and must never be overwritten by a bootstrap.
  * </ol>
  */
 public sealed interface BootstrapPlan {
@@ -90,7 +91,7 @@ public sealed interface BootstrapPlan {
             return recovers ? bootstrap : new DataLost();
         }
         if (ids.equals(Set.of(successor))) {
-            return established(observed) ? new Formed(successor) : observed.allResponded() ? bootstrap : new Waiting();
+            return isComplete(observed) ? new Formed(successor) : observed.allResponded() ? bootstrap : new Waiting();
         }
         boolean same = ids.size() == 1 && ids.first().equals(poolId);
         if (!same) {
@@ -113,7 +114,7 @@ public sealed interface BootstrapPlan {
         if (ids.size() > 1) {
             return mismatch(uid, ids);
         }
-        if (ids.size() == 1 && established(observed)) {
+        if (ids.size() == 1 && (ids.first().equals(uid) ? isComplete(observed) : established(observed))) {
             return new Formed(ids.first());
         }
         if (!observed.allResponded()) {
@@ -141,11 +142,33 @@ public sealed interface BootstrapPlan {
                 && !Member.list(Member.of(pool)).equals(ok.value().placement().members());
     }
 
+    /** Members hold no election until a majority of every cell is bootstrapped. */
+    private static boolean isComplete(ObservedPool observed) {
+        List<String> zoneMajor = List.copyOf(observed.members().keySet());
+        int cells = Member.cells(observed.pool());
+        return hasLeader(observed)
+                || zoneMajor.stream()
+                        .collect(Collectors.groupingBy(host -> zoneMajor.indexOf(host) % cells, Collectors.toSet()))
+                        .values()
+                        .stream()
+                        .allMatch(cell -> isMajorityFormed(observed, cell));
+    }
+
     private static boolean established(ObservedPool observed) {
-        long formed = observed.statuses().stream().filter(NodeStatus::formed).count();
-        boolean majority = formed * 2 > observed.members().size();
-        boolean leader = observed.catalogueHasLeader() || observed.groupsWithLeader() > 0;
-        return majority || leader;
+        return hasLeader(observed)
+                || isMajorityFormed(observed, observed.members().keySet());
+    }
+
+    private static boolean hasLeader(ObservedPool observed) {
+        return observed.catalogueHasLeader() || observed.groupsWithLeader() > 0;
+    }
+
+    private static boolean isMajorityFormed(ObservedPool observed, Set<String> hosts) {
+        long formed = hosts.stream()
+                .filter(host -> observed.members().get(host) instanceof NodeResponse.Ok<NodeStatus> ok
+                        && ok.value().formed())
+                .count();
+        return 2 * formed > hosts.size();
     }
 
     private static Mismatch mismatch(String expected, SortedSet<String> ids) {

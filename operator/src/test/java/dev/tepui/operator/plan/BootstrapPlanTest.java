@@ -96,6 +96,21 @@ class BootstrapPlanTest {
     }
 
     @Test
+    void shouldFinishABootstrapThatHasReachedOnlyAMinorityOfOneCell() {
+        List<String> hosts = List.of("a0", "a1", "b0", "b1", "c0", "c1");
+        PoolAccess access = new PoolAccess("default", null, hosts, 8020, "secret");
+        StoragePool pool = observed(false).pool();
+        pool.getStatus().setCells(2);
+        List.of("a0", "a1", "b0", "c0").forEach(host -> nodes.formed.put(host, UID));
+
+        assertThat(BootstrapPlan.decide(asking(pool, nodes.statuses(access))))
+                .isEqualTo(new BootstrapPlan.Form(UID, hosts));
+
+        nodes.formed.put("b1", UID);
+        assertThat(BootstrapPlan.decide(asking(pool, nodes.statuses(access)))).isEqualTo(new BootstrapPlan.Formed(UID));
+    }
+
+    @Test
     void shouldTrustAMajorityWhenTheStatusWasLost() {
         nodes.formed.putAll(Map.of("a", "older", "b", "older"));
 
@@ -178,6 +193,7 @@ class BootstrapPlanTest {
                 new ObjectMetaBuilder().withName("default").withUid(UID).build());
         StoragePoolStatus status = new StoragePoolStatus();
         status.setFormed(formedOnce);
+        status.setCells(1);
         status.setPoolID(UID);
         pool.setStatus(status);
         return asking(pool, nodes.statuses(ACCESS));

@@ -64,7 +64,7 @@ public final class Membership {
 
     /** The membership phase of a node. */
     public enum Phase {
-        /** Not bootstrapped. */
+        /** Not bootstrapped, or the other cells are not. */
         WAITING,
         /** Bootstrapped, but not all replicas are running. */
         STARTING,
@@ -106,14 +106,7 @@ public final class Membership {
 
     /** Starts the replicas of a bootstrapped node, or starts polling the other members. */
     public void start() {
-        onBlockingThread(() -> {
-            if (record().formed()) {
-                startReplicas();
-            } else {
-                LOG.info("waiting for the pool to bootstrap member={} pool={}", record().node(), record().pool());
-                bootstrap.askOthers();
-            }
-        });
+        onBlockingThread(bootstrap::proceed);
     }
 
     /** Called when a group with a local replica has split. Non-blocking. */

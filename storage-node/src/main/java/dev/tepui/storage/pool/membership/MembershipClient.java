@@ -7,8 +7,9 @@ import dev.tepui.storage.pool.membership.MemberMessage.Request;
 import dev.tepui.storage.pool.membership.MemberMessage.Response;
 import dev.tepui.storage.pool.message.MessageKind;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -26,18 +27,20 @@ final class MembershipClient {
     }
 
     /** Requests the identity of all other members. Completes within about a second and never fails. */
-    CompletionStage<List<Response>> identifyAll() {
-        List<CompletableFuture<Response>> responses = new ArrayList<>();
+    CompletionStage<Map<Member, Response>> identifyAll() {
+        Map<Member, CompletableFuture<Response>> calls = new LinkedHashMap<>();
         for (Member member : parts.placement().get().members().members()) {
             if (!member.equals(parts.self())) {
-                responses.add(identify(member.address()).toCompletableFuture());
+                calls.put(member, identify(member.address()).toCompletableFuture());
             }
         }
-        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
-                .thenApply(ignored -> responses.stream()
-                        .map(CompletableFuture::join)
-                        .filter(response -> response.status() == MemberMessage.Status.OK)
-                        .toList());
+        return CompletableFuture.allOf(calls.values().toArray(CompletableFuture[]::new))
+                .thenApply(ignored -> {
+                    Map<Member, Response> responses = new LinkedHashMap<>();
+                    calls.forEach((member, call) -> responses.put(member, call.join()));
+                    responses.values().removeIf(response -> response.status() != MemberMessage.Status.OK);
+                    return responses;
+                });
     }
 
     /** Requests the identity of one member. Never fails. */

@@ -1,14 +1,20 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.model.pool.MemberList;
+import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.pool.membership.MemberMessage.Response;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +33,10 @@ final class PoolBootstrap {
     private final Runnable onFormed;
 
     /**
-     * Creates the bootstrap, which does nothing until {@link #form} or {@link #askOthers} is called.
+     * Creates the bootstrap, which does nothing until {@link #form} or {@link #proceed} is called.
      *
      * @param blocking runs steps on the membership's blocking thread
-     * @param onFormed runs on that thread once the pool id is on disk
+     * @param onFormed runs on that thread once the pool ID is on disk and the replicas may start
      */
     PoolBootstrap(
             Membership.Parts parts,
@@ -49,9 +55,9 @@ final class PoolBootstrap {
     CompletionStage<Void> form(String poolId) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         calls.identifyAll()
-                .whenComplete((responses, failure) -> blocking.execute(() -> {
+                .thenAccept(responses -> blocking.execute(() -> {
                     try {
-                        formNow(poolId, responses == null ? List.of() : responses);
+                        formNow(poolId, responses.values());
                         result.complete(null);
                     } catch (RuntimeException rejected) {
                         result.completeExceptionally(rejected);
@@ -60,7 +66,7 @@ final class PoolBootstrap {
         return result;
     }
 
-    private void formNow(String poolId, List<Response> others) {
+    private void formNow(String poolId, Collection<Response> others) {
         if (record().formed()) {
             if (!record().poolId().equals(poolId)) {
                 throw new Membership.OtherPoolException("this member belongs to the pool with ID " + record().poolId());
@@ -83,29 +89,75 @@ final class PoolBootstrap {
         int groups = origin == Origin.FORMED ? parts.placement().get().layout().initial() : 0;
         parts.directory().save(record().formedAs(poolId, origin, bootstrapped).withGroups(groups));
         LOG.info("joined the pool member={} poolId={} origin={}", record().node(), poolId, origin);
-        onFormed.run();
+        proceed();
+    }
+
+    /** Continues from the state on disk. */
+    void proceed() {
+        if (!record().formed()) {
+            LOG.info("waiting for the pool to bootstrap member={} pool={}", record().node(), record().pool());
+            askOthers();
+        } else if (record().joined().isEmpty()
+                && record().origin() == Origin.FORMED
+                && otherCells().findAny().isPresent()) {
+            awaitOtherCells();
+        } else {
+            onFormed.run();
+        }
+    }
+
+    /**
+     * Delays the first election. A member that bootstraps after it joins without replicas, so the groups of a cell with
+     * a majority of such members would never get a quorum.
+     */
+    private void awaitOtherCells() {
+        poll(responses -> {
+            boolean mayStart = responses.values().stream().anyMatch(Response::started)
+                    || otherCells().allMatch(cell -> isBootstrapped(cell, responses));
+            if (mayStart) {
+                onFormed.run();
+            }
+            return mayStart;
+        });
+    }
+
+    private Stream<List<Member>> otherCells() {
+        MemberList members = parts.placement().get().members();
+        return IntStream.range(0, members.cells())
+                .filter(cell -> cell != parts.self().cell())
+                .mapToObj(members::cell);
+    }
+
+    private static boolean isBootstrapped(List<Member> cell, Map<Member, Response> responses) {
+        long formed = cell.stream()
+                .filter(member ->
+                        responses.containsKey(member) && responses.get(member).formed())
+                .count();
+        return 2 * formed > cell.size();
     }
 
     /** Polls the other members until one of them serves a pool, or until {@link #form} is called. */
-    void askOthers() {
-        if (closed.getAsBoolean() || record().formed()) {
-            return;
-        }
+    private void askOthers() {
+        poll(responses -> {
+            if (!record().formed()) {
+                responses.values().stream()
+                        .filter(other -> other.formed() && other.started())
+                        .findFirst()
+                        .ifPresent(serving -> {
+                            LOG.info("the pool has already bootstrapped and the data directory is empty; rejoining");
+                            become(serving.poolId(), Origin.REJOINED);
+                        });
+            }
+            return record().formed();
+        });
+    }
+
+    /** Polls the other members until {@code step}, which runs on the blocking thread, returns true. */
+    private void poll(Predicate<Map<Member, Response>> step) {
         calls.identifyAll()
-                .whenComplete((responses, failure) -> blocking.execute(() -> {
-                    if (closed.getAsBoolean() || record().formed()) {
-                        return;
-                    }
-                    Optional<Response> serving = responses == null
-                            ? Optional.empty()
-                            : responses.stream()
-                                    .filter(a -> a.formed() && a.started())
-                                    .findFirst();
-                    if (serving.isPresent()) {
-                        LOG.info("the pool has already bootstrapped and the data directory is empty; rejoining");
-                        become(serving.get().poolId(), Origin.REJOINED);
-                    } else {
-                        parts.scheduler().schedule(() -> blocking.execute(this::askOthers), ASK_AGAIN_MILLIS);
+                .thenAccept(responses -> blocking.execute(() -> {
+                    if (!closed.getAsBoolean() && !step.test(responses)) {
+                        parts.scheduler().schedule(() -> blocking.execute(() -> poll(step)), ASK_AGAIN_MILLIS);
                     }
                 }));
     }
