@@ -15,6 +15,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.GroupVectors;
 import dev.tepui.storage.group.vector.VectorMemory;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -32,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -59,7 +61,8 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     private final Map<Integer, PendingBootstrap> bootstraps = new ConcurrentSkipListMap<>();
 
     private CatchUpTracker catchUp;
-    private volatile ProvisionedTables provisioned = ProvisionedTables.of(NO_TABLES);
+    private final CatalogueView<Set<Integer>> provisioned =
+            new CatalogueView<>(this::catalogue, ProvisionedTables::numbers);
     private volatile ChangeListener changes = (group, table) -> {};
     private volatile Runnable catalogueListener = () -> {};
     private volatile Runnable split = () -> {};
@@ -330,12 +333,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
 
     @Override
     public boolean isProvisioned(int table) {
-        ProvisionedTables known = provisioned;
-        if (known.catalogue() != catalogue()) {
-            known = ProvisionedTables.of(catalogue());
-            provisioned = known;
-        }
-        return known.numbers().contains(table);
+        return provisioned.get().contains(table);
     }
 
     @Override

@@ -6,9 +6,11 @@ import dev.tepui.storage.model.table.TableDefinition;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The numbers of the tables and indexes that have provisioned capacity in one version of the catalogue. */
-record ProvisionedTables(Catalogue catalogue, Set<Integer> numbers) {
-    static ProvisionedTables of(Catalogue catalogue) {
+/** Finds the tables and indexes that have provisioned capacity. */
+final class ProvisionedTables {
+    private ProvisionedTables() {}
+
+    static Set<Integer> numbers(Catalogue catalogue) {
         Set<Integer> numbers = new HashSet<>();
         for (Table table : catalogue.tables().values()) {
             if (table.definition().billingMode() == TableDefinition.BillingMode.PROVISIONED) {
@@ -16,6 +18,6 @@ record ProvisionedTables(Catalogue catalogue, Set<Integer> numbers) {
                 table.consumers().indexes().all().forEach(index -> numbers.add(index.number()));
             }
         }
-        return new ProvisionedTables(catalogue, numbers);
+        return numbers;
     }
 }

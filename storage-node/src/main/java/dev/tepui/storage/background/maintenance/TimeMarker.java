@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
@@ -41,16 +42,20 @@ public final class TimeMarker {
 
     private final Parts parts;
     private final PeriodicTask task;
+    private final CatalogueView<Boolean> hasArchives;
 
     // Confined to the scheduler's thread.
     private final Map<Integer, Long> marked = new HashMap<>();
-    private Catalogue catalogue;
     private boolean archiving;
     private long lastRunMillis;
 
     /** Creates the worker; {@link #start} starts it. */
     public TimeMarker(Parts parts) {
         this.parts = parts;
+        this.hasArchives = new CatalogueView<>(
+                parts.catalogue(),
+                catalogue -> catalogue.allTables().stream()
+                        .anyMatch(table -> !table.consumers().archives().all().isEmpty()));
         this.task = PeriodicTask.of("time-marking", SECOND_MILLIS, parts.scheduler(), this::round)
                 .withDelay(this::delayMillis);
     }
@@ -78,12 +83,7 @@ public final class TimeMarker {
     }
 
     private boolean refreshAndCheckEnabled() {
-        Catalogue now = parts.catalogue().get();
-        if (now != catalogue) {
-            catalogue = now;
-            archiving = now.allTables().stream()
-                    .anyMatch(table -> !table.consumers().archives().all().isEmpty());
-        }
+        archiving = hasArchives.get();
         return archiving && parts.poolVersion().isAtLeast(PoolVersion.BACKUPS);
     }
 

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -46,9 +45,6 @@ public final class TableStepRunner {
     private final Map<Integer, Long> waiting = new ConcurrentHashMap<>();
     private final PeriodicTask task;
 
-    /** Also set until the start, so that no round runs earlier. */
-    private final AtomicBoolean isWoken = new AtomicBoolean(true);
-
     // Confined to the scheduler's thread.
     private final Set<Table> settled = Collections.newSetFromMap(new IdentityHashMap<>());
     private long settledSinceMillis;
@@ -65,20 +61,12 @@ public final class TableStepRunner {
 
     /** Starts polling for work. */
     public void start() {
-        isWoken.set(false);
         task.start();
     }
 
-    /** Looks for work at once. Does not block, so it may be called while the catalogue is being changed. */
+    /** Polls at once. Does not block, so it may be called while the catalogue is being changed. */
     public void wake() {
-        if (isWoken.compareAndSet(false, true)) {
-            scheduler.schedule(
-                    () -> {
-                        isWoken.set(false);
-                        round();
-                    },
-                    0);
-        }
+        task.wake();
     }
 
     /** Stops polling. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.placement;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -17,6 +18,11 @@ public final class PeriodicTask {
     private final Scheduler scheduler;
     private final Supplier<CompletionStage<Void>> work;
     private final TaskMonitor monitor;
+
+    /** Identifies the timer of the next run; null before the start and during a run. */
+    private final AtomicReference<Object> timer = new AtomicReference<>();
+
+    private volatile boolean isWoken;
     private LongSupplier delayMillis;
     private long retryDelayMillis;
     private volatile boolean closed;
@@ -70,7 +76,31 @@ public final class PeriodicTask {
     /** Schedules the first run after the given delay. */
     public void startAfter(long millis) {
         register();
-        scheduler.scheduleRun(name, this::run, millis);
+        schedule(millis);
+    }
+
+    /**
+     * Begins the next run at once, or after the current one unless that fails. Does nothing before the start.
+     * Thread-safe and non-blocking.
+     */
+    public void wake() {
+        isWoken = true;
+        if (timer.getAndSet(null) != null) {
+            scheduler.scheduleRun(name, this::run, 0);
+        }
+    }
+
+    private void schedule(long millis) {
+        Object own = new Object();
+        timer.set(own);
+        scheduler.scheduleRun(
+                name,
+                () -> {
+                    if (timer.compareAndSet(own, null)) {
+                        run();
+                    }
+                },
+                millis);
     }
 
     /** Begins the first run on the calling thread. */
@@ -118,11 +148,14 @@ public final class PeriodicTask {
         if (closed) {
             return;
         }
+        isWoken = false;
         monitor.tryBegin(TaskMonitor.MAIN);
         DONE.thenCompose(ignored -> work.get()).whenComplete((ignored, failure) -> {
             monitor.end(TaskMonitor.MAIN, closed ? null : failure);
-            scheduler.scheduleRun(
-                    name, this::run, Math.max(delayMillis.getAsLong(), failure == null ? 0 : retryDelayMillis));
+            schedule(Math.max(delayMillis.getAsLong(), failure == null ? 0 : retryDelayMillis));
+            if (isWoken && failure == null) {
+                wake();
+            }
         });
     }
 }

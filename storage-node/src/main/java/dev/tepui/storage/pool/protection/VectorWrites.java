@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.protection;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.index.IndexEntry;
@@ -24,25 +25,13 @@ import java.util.stream.Stream;
  * are always accepted, because all regions must have the same items. Thread-safe.
  */
 public final class VectorWrites implements Predicate<Command> {
-    /** The vector indexes in one catalogue, by table number. */
-    private record IndexCache(Catalogue catalogue, Map<Integer, List<IndexSchema>> indexes) {
-        static IndexCache of(Catalogue catalogue) {
-            return new IndexCache(
-                    catalogue,
-                    catalogue.allTables().stream()
-                            .filter(table -> !table.vectorSchemas().isEmpty())
-                            .collect(Collectors.toMap(Table::number, Table::vectorSchemas)));
-        }
-    }
-
     private final BooleanSupplier noNewIndexes;
     private final BooleanSupplier anyLow;
     private final IntPredicate lowFor;
-    private final Supplier<Catalogue> catalogue;
     private final IntUnaryOperator groupOf;
 
-    /** Cached for the most recent catalogue, because every write needs it while memory is low. */
-    private volatile IndexCache known = new IndexCache(null, Map.of());
+    /** The vector indexes by table number. Every write needs them while memory is low. */
+    private final CatalogueView<Map<Integer, List<IndexSchema>>> indexes;
 
     /**
      * Creates the predicate.
@@ -62,7 +51,11 @@ public final class VectorWrites implements Predicate<Command> {
         this.noNewIndexes = noNewIndexes;
         this.anyLow = anyLow;
         this.lowFor = lowFor;
-        this.catalogue = catalogue;
+        this.indexes = new CatalogueView<>(
+                catalogue,
+                current -> current.allTables().stream()
+                        .filter(table -> !table.vectorSchemas().isEmpty())
+                        .collect(Collectors.toMap(Table::number, Table::vectorSchemas)));
         this.groupOf = groupOf;
     }
 
@@ -125,12 +118,6 @@ public final class VectorWrites implements Predicate<Command> {
     }
 
     private Stream<IndexSchema> indexes(int table) {
-        Catalogue current = catalogue.get();
-        IndexCache now = known;
-        if (now.catalogue() != current) {
-            now = IndexCache.of(current);
-            known = now;
-        }
-        return now.indexes().getOrDefault(table, List.of()).stream();
+        return indexes.get().getOrDefault(table, List.of()).stream();
     }
 }

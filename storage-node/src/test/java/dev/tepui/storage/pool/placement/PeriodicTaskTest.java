@@ -40,6 +40,32 @@ class PeriodicTaskTest {
     }
 
     @Test
+    void shouldRunOnceMoreWhenWokenButNeverConcurrently() {
+        List<CompletableFuture<Void>> runs = new ArrayList<>();
+        work = () -> {
+            runs.add(new CompletableFuture<>());
+            return runs.getLast();
+        };
+        task.wake();
+        task.start();
+        time.pass(1);
+        assertThat(runs).isEmpty();
+
+        task.wake();
+        time.pass(1);
+        task.wake();
+        task.wake();
+        time.pass(2 * MINUTE);
+        assertThat(runs).hasSize(1);
+
+        runs.getLast().complete(null);
+        time.pass(1);
+        runs.getLast().complete(null);
+        time.pass(MINUTE - 1);
+        assertThat(runs).hasSize(2);
+    }
+
+    @Test
     void shouldStallWhileItKeepsFailingAndRecoverWithTheNextSuccess() {
         work = PeriodicTaskTest::loseQuorum;
         task.start();
