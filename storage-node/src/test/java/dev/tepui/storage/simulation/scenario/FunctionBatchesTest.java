@@ -171,10 +171,11 @@ class FunctionBatchesTest {
             start("");
 
             table.declare(SINK + SNAPSHOT);
+            // A record that is written while the delivery is being replaced may be repeated.
+            table.world.loop().pause(1_000);
             table.putAndWait("b", 1_000);
 
-            // A changed sink resumes from its saved position, so it may repeat a record.
-            assertThat(batches()).containsOnly("b");
+            assertThat(batches()).containsExactly("b");
         });
     }
 

@@ -31,7 +31,7 @@ class ManyCellsTest {
     /** In smaller pools, a member polls all others for their free space. */
     private static final int SMALL_CELLS = 12;
 
-    private static final int LARGE_CELLS = 24;
+    private static final int LARGE_CELLS = 100;
     private static final int SECONDS = 5;
     private static final int WRITES_PER_CELL = 5;
 
