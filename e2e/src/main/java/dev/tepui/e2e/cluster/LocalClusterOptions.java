@@ -37,8 +37,13 @@ public record LocalClusterOptions(
 
     /** Options for tests: the whole product, on any free ports and without progress output. */
     public static LocalClusterOptions product(Path directory, ProjectFiles project) {
+        return product(directory, project, project.fastStartOptions());
+    }
+
+    /** The same, with the JVM options that members get in addition to those of their image. */
+    public static LocalClusterOptions product(Path directory, ProjectFiles project, List<String> memberOptions) {
         List<String> jvm = new ArrayList<>(project.storageNodeOptions());
-        jvm.addAll(project.fastStartOptions());
+        jvm.addAll(memberOptions);
         JavaProgram storageNode = new JavaProgram(jvm, project.storageNodeClassPath(), List.of(STORAGE_NODE_MAIN));
         return new LocalClusterOptions(
                 directory,

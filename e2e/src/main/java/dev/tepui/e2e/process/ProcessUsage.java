@@ -26,7 +26,12 @@ public record ProcessUsage(Duration cpu, long residentKib, int threads) {
 
     /** Reads the counters of a process. Throws if the process has exited. */
     public static ProcessUsage of(ChildProcess process) {
-        Path directory = Path.of("/proc", Long.toString(process.pid()));
+        return of(process.pid());
+    }
+
+    /** Reads the counters of the process with this ID. Throws if the process has exited. */
+    public static ProcessUsage of(long pid) {
+        Path directory = Path.of("/proc", Long.toString(pid));
         try {
             String stat = Files.readString(directory.resolve("stat"));
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
@@ -36,7 +41,7 @@ public record ProcessUsage(Duration cpu, long residentKib, int threads) {
                     kibibytes(directory, "VmRSS:"),
                     Integer.parseInt(fields[NUM_THREADS]));
         } catch (IOException e) {
-            throw new UncheckedIOException("process " + process.pid() + " has exited; see its log", e);
+            throw new UncheckedIOException("process " + pid + " has exited; see its log", e);
         }
     }
 

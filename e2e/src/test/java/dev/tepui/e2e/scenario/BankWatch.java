@@ -34,11 +34,16 @@ final class BankWatch implements AutoCloseable {
     private final TestCluster cluster;
     private final String table;
     private final DynamoDbClient client;
-    private final LoadPacer pacer = new LoadPacer();
+    private final LoadPacer pacer;
     private final Bank bank;
 
     /** Creates the table and starts the bank; {@code seed} determines what its clients do. */
     BankWatch(TestCluster cluster, String purpose, long seed) {
+        this(cluster, purpose, seed, new LoadPacer());
+    }
+
+    BankWatch(TestCluster cluster, String purpose, long seed, LoadPacer pacer) {
+        this.pacer = pacer;
         this.cluster = cluster;
         table = cluster.uniqueName(purpose);
         cluster.apply(Manifests.table(table));

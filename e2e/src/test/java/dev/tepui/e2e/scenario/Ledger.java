@@ -26,7 +26,7 @@ final class Ledger implements AutoCloseable {
     private final String table;
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
-    private final LoadPacer pacer = new LoadPacer();
+    private final LoadPacer pacer;
     private volatile boolean stopped;
 
     /** Starts writing to a table whose partition key is {@code pk}. */
@@ -36,6 +36,11 @@ final class Ledger implements AutoCloseable {
 
     /** Starts writing through several endpoints. A writer that gets no response from one fails over to the next. */
     Ledger(List<DynamoDbClient> clients, String table) {
+        this(clients, table, new LoadPacer());
+    }
+
+    Ledger(List<DynamoDbClient> clients, String table, LoadPacer pacer) {
+        this.pacer = pacer;
         this.clients = List.copyOf(clients);
         this.table = table;
         for (int writer = 0; writer < WRITERS; writer++) {
@@ -88,17 +93,22 @@ final class Ledger implements AutoCloseable {
 
     /** The same through another client, such as one of a pool that has replaced the first one. */
     void assertNothingLost(DynamoDbClient client) {
+        assertNothingLost(client, table);
+    }
+
+    /** The same in a copy of the table. */
+    void assertNothingLost(DynamoDbClient client, String copy) {
         List<String> keys = List.copyOf(acknowledged.keySet());
         for (int from = 0; from < keys.size(); from += READ_AT_ONCE) {
             List<String> some = keys.subList(from, Math.min(from + READ_AT_ONCE, keys.size()));
-            Map<String, String> found = read(client, some);
+            Map<String, String> found = read(client, copy, some);
             some.forEach(key -> assertThat(found.get(key))
-                    .as("acknowledged item %s of %s", key, table)
+                    .as("acknowledged item %s of %s", key, copy)
                     .isEqualTo(acknowledged.get(key)));
         }
     }
 
-    private Map<String, String> read(DynamoDbClient client, List<String> keys) {
+    private static Map<String, String> read(DynamoDbClient client, String table, List<String> keys) {
         KeysAndAttributes wanted = KeysAndAttributes.builder()
                 .consistentRead(true)
                 .keys(keys.stream()

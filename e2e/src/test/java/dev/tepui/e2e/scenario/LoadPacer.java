@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Limits the request rate of background clients while a test waits for something else, such as a member that starts.
  * Unlimited clients would take most of the CPU that the member needs. Clients run at full speed while the test waits
- * for their progress and shortly afterwards, so that the next fault hits requests in flight. Slow tests always run at
- * full speed. Thread-safe.
+ * for their progress and shortly afterwards, so that the next fault hits requests in flight. Slow tests default to full
+ * speed. Thread-safe.
  */
 final class LoadPacer {
     /** Paced clients all send at multiples of this interval, so that their requests are still concurrent. */
@@ -19,12 +19,26 @@ final class LoadPacer {
     private static final long FULL_SPEED_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
+    private final boolean limited;
     private volatile long fullSpeedUntilNanos = System.nanoTime();
+
+    LoadPacer() {
+        this(!TestRepetition.isLong());
+    }
+
+    private LoadPacer(boolean limited) {
+        this.limited = limited;
+    }
+
+    /** Returns a pacer that also limits the clients of a slow test. */
+    static LoadPacer alwaysLimited() {
+        return new LoadPacer(true);
+    }
 
     /** Blocks until a client may send its next request. */
     void awaitTurn() {
         long now = System.nanoTime();
-        if (!TestRepetition.isLong() && now - fullSpeedUntilNanos >= 0) {
+        if (limited && now - fullSpeedUntilNanos >= 0) {
             LockSupport.parkNanos(INTERVAL_NANOS - Math.floorMod(now, INTERVAL_NANOS));
         }
     }

@@ -138,11 +138,15 @@ final class RealCluster implements AutoCloseable {
     String newPool(String purpose) {
         String namespace = purpose + "-" + UUID.randomUUID().toString().substring(0, 8);
         run("kubectl create namespace " + namespace);
-        terminal.run("kubectl apply --namespace " + namespace + " -f -", Manifests.credentials("default"));
-        terminal.run("kubectl apply --namespace " + namespace + " -f -", Manifests.table("orders"));
+        apply(namespace, Manifests.credentials("default"));
+        apply(namespace, Manifests.table("orders"));
         run("kubectl wait --for=condition=Ready --timeout=180s --namespace " + namespace + " table.tepui.dev/orders");
         awaitAllMembersReady(namespace);
         return namespace;
+    }
+
+    void apply(String namespace, String manifest) {
+        terminal.run("kubectl apply --namespace " + namespace + " -f -", manifest);
     }
 
     /** Deletes a namespace with its tables and pool, regardless of deletion protection, and waits for completion. */
