@@ -2,8 +2,6 @@ package dev.tepui.e2e.bench;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,8 +24,10 @@ final class BackupCosts {
     private static final Pattern BACKUP_ARN = Pattern.compile("\"BackupArn\":\"([^\"]+)\"");
 
     private final Size size;
-    private final List<String> speeds = new ArrayList<>();
-    private final List<String> reads = new ArrayList<>();
+    private final MarkdownTable speeds = new MarkdownTable(
+            "items of 200 bytes", "operation", "seconds", "MB/s", "CPU µs/item", "speed ÷ writing", "target");
+    private final MarkdownTable reads =
+            new MarkdownTable("items in the table", "GetItem strong", "requests/s", "p50 ms", "p99 ms");
 
     BackupCosts(Size size) {
         this.size = size;
@@ -40,14 +40,11 @@ final class BackupCosts {
                 measure(pool, Dataset.orders(items).named("orders-" + items));
             }
         }
-        return "| items of 200 bytes | operation | seconds | MB/s | CPU µs/item | speed ÷ writing | target |\n"
-                + "|---:|---|---:|---:|---:|---:|---|\n" + String.join("\n", speeds)
-                + "\n\n| items in the table | GetItem strong | requests/s | p50 ms | p99 ms |\n"
-                + "|---:|---|---:|---:|---:|\n" + String.join("\n", reads) + "\n";
+        return speeds.toString() + reads;
     }
 
     /** A long-running step. */
-    private interface Step {
+    interface Step {
         void run() throws IOException;
     }
 
@@ -68,9 +65,8 @@ final class BackupCosts {
         step.run();
         double seconds = (System.nanoTime() - began) / 1e9;
         Duration cpu = pool.usage().cpu().minus(cpuBefore);
-        add(
-                speeds,
-                "| %,d | %s | %.1f | %.1f | %.1f | %s | %s |",
+        speeds.add(
+                "%,d | %s | %.1f | %.1f | %.1f | %s | %s",
                 data.items(),
                 what,
                 seconds,
@@ -143,20 +139,9 @@ final class BackupCosts {
     }
 
     private void addReads(Dataset data, String when, double rate, Histogram micros) {
-        add(
-                reads,
-                "| %,d | %s | %,.0f | %.2f | %.2f |",
-                data.items(),
-                when,
-                rate,
-                micros.getValueAtPercentile(50) / 1e3,
-                micros.getValueAtPercentile(99) / 1e3);
-    }
-
-    private static void add(List<String> lines, String format, Object... values) {
-        String line = String.format(Locale.ROOT, format, values);
-        System.err.println(line);
-        lines.add(line);
+        reads.add(
+                "%,d | %s | %,.0f | %.2f | %.2f",
+                data.items(), when, rate, micros.getValueAtPercentile(50) / 1e3, micros.getValueAtPercentile(99) / 1e3);
     }
 
     /** Enables point-in-time recovery for a table. */

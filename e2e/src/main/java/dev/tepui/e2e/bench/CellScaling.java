@@ -67,12 +67,9 @@ final class CellScaling implements AutoCloseable {
         prepare(three, workloads);
         double writes = 0;
         for (Workload workload : workloads) {
-            Measurement small = saturate(one, workload);
-            Measurement large = saturate(three, workload);
-            for (int round = 1; round < AlternatingRun.ROUNDS; round++) {
-                small = small.plus(saturate(one, workload));
-                large = large.plus(saturate(three, workload));
-            }
+            List<Measurement> both = Measurement.alternating(List.of(one, three), pool -> saturate(pool, workload));
+            Measurement small = both.getFirst();
+            Measurement large = both.getLast();
             throughput.add(
                     "%s | %,.0f | %,.0f | %.2f | %.0f | %.0f | %.2f",
                     workload.name(),

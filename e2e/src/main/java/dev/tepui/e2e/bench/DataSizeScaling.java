@@ -16,10 +16,6 @@ final class DataSizeScaling {
     private static final Duration PATIENCE = Duration.ofHours(2);
     private static final IdleThreshold SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), PATIENCE);
 
-    private interface Operation {
-        void run() throws IOException;
-    }
-
     private final Map<String, Double> smallest = new HashMap<>();
     private final MarkdownTable results = new MarkdownTable(
             "operation", "items of 1 KiB", "seconds", "÷ smallest table", "peak resident MiB of a member so far");
@@ -69,7 +65,7 @@ final class DataSizeScaling {
             SingleRequest.awaitResponse(
                     pool.target().address(),
                     table.keys().describeTable(),
-                    state -> state.contains("owners") && !state.contains("ING\""),
+                    RandomItems.hasActiveIndex("owners"),
                     PATIENCE);
         });
         SingleRequest.send(
@@ -86,7 +82,7 @@ final class DataSizeScaling {
                 .awaitUntil("the member is ready", () -> pool.members().responds(member, "/ready"), PATIENCE);
     }
 
-    private void measure(String name, Operation operation) throws IOException {
+    private void measure(String name, BackupCosts.Step operation) throws IOException {
         long start = System.nanoTime();
         operation.run();
         double seconds = (System.nanoTime() - start) / 1e9;

@@ -161,7 +161,7 @@ final class Isolation {
 
     private CompletableFuture<?> createIndex(RandomItems table, String name) throws IOException {
         SingleRequest.send(members().getFirst(), table.createIndex(name).request(0));
-        return until(table.keys(), state -> state.contains(name) && !state.contains("ING\""));
+        return until(table.keys(), RandomItems.hasActiveIndex(name));
     }
 
     private void restore() throws IOException {

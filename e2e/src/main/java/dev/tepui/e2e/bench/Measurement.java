@@ -2,6 +2,9 @@ package dev.tepui.e2e.bench;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -54,5 +57,21 @@ record Measurement(String target, String workload, int connections, LoadGenerato
 
     double longestMillis() {
         return result.latencies().getMaxValue() / 1e3;
+    }
+
+    /** Takes one measurement of a target. */
+    interface Slice {
+        Measurement measure(Target target) throws IOException;
+    }
+
+    /** Measures the targets in alternating slices, and returns the total of each. */
+    static List<Measurement> alternating(List<Target> targets, Slice slice) throws IOException {
+        Map<Target, Measurement> totals = new IdentityHashMap<>();
+        for (int round = 0; round < AlternatingRun.ROUNDS; round++) {
+            for (Target target : targets) {
+                totals.merge(target, slice.measure(target), Measurement::plus);
+            }
+        }
+        return targets.stream().map(totals::get).toList();
     }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Random;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -45,6 +46,11 @@ record RandomItems(Dataset keys, Instant expires) {
     /** Reads full pages of 1 MB. */
     Workload scan() {
         return request("Scan", n -> ",\"Segment\":" + n % SCAN_SEGMENTS + ",\"TotalSegments\":" + SCAN_SEGMENTS);
+    }
+
+    /** Tests a DescribeTable response. */
+    static Predicate<String> hasActiveIndex(String name) {
+        return description -> description.contains(name) && !description.contains("ING\"");
     }
 
     /** Adds an index of whole items. */

@@ -130,13 +130,11 @@ final class TableCountScaling {
             // Otherwise each creation would begin just after a round of the pool's periodic tasks.
             LockSupport.parkNanos(Duration.ofMillis(37L * i).toNanos());
             long start = System.nanoTime();
-            String created = SingleRequest.send(
+            SingleRequest.send(
                     pool.address(),
                     Workload.forOperation("CreateTable", n -> definition(table, isFeatured))
                             .request(0));
-            if (!created.contains("\"TableStatus\":\"ACTIVE\"")) {
-                awaitActive(pool, table);
-            }
+            awaitActive(pool, table);
             nanos[i] = System.nanoTime() - start;
         }
         return LongStream.of(nanos).sorted().toArray()[nanos.length / 2] / 1e6;
@@ -157,14 +155,15 @@ final class TableCountScaling {
     }
 
     private void compareLatency(Target few, Target many, Workload workload) throws IOException {
-        Measurement small = measure(few, workload);
-        Measurement large = measure(many, workload);
-        for (int round = 1; round < AlternatingRun.ROUNDS; round++) {
-            small = small.plus(measure(few, workload));
-            large = large.plus(measure(many, workload));
-        }
-        add(workload.name() + ", p50 ms", small.p50Millis(), large.p50Millis());
-        add(workload.name() + ", p99 ms", small.p99Millis(), large.p99Millis());
+        List<Measurement> both = Measurement.alternating(List.of(few, many), pool -> measure(pool, workload));
+        add(
+                workload.name() + ", p50 ms",
+                both.getFirst().p50Millis(),
+                both.getLast().p50Millis());
+        add(
+                workload.name() + ", p99 ms",
+                both.getFirst().p99Millis(),
+                both.getLast().p99Millis());
     }
 
     private Measurement measure(Target pool, Workload workload) throws IOException {

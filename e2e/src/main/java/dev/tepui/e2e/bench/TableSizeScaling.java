@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -19,10 +18,8 @@ final class TableSizeScaling {
             new IdleThreshold(0.1, Duration.ofSeconds(2), Duration.ofMinutes(5));
 
     private final Size size;
-    private final StringBuilder table = new StringBuilder("""
-            | items | workload | requests/s | ÷ smallest table | CPU µs/request | ÷ smallest table | p99 ms |
-            |---:|---|---:|---:|---:|---:|---:|
-            """);
+    private final MarkdownTable table = new MarkdownTable(
+            "items", "workload", "requests/s", "÷ smallest table", "CPU µs/request", "÷ smallest table", "p99 ms");
     private final Map<String, Measurement> fewest = new HashMap<>();
 
     TableSizeScaling(Size size) {
@@ -64,15 +61,14 @@ final class TableSizeScaling {
         LoadGenerator generator = size.warmUp().warm(target, workload, CONNECTIONS);
         Measurement now = Measurement.of(target, workload, generator, Load.closed(CONNECTIONS, size.measured()));
         Measurement base = fewest.computeIfAbsent(workload.name(), name -> now);
-        table.append(String.format(
-                Locale.ROOT,
-                "| %,d | %s | %,.0f | %.2f | %.0f | %.2f | %.2f |%n",
+        table.add(
+                "%,d | %s | %,.0f | %.2f | %.0f | %.2f | %.2f",
                 items,
                 workload.name(),
                 now.perSecond(),
                 now.perSecond() / base.perSecond(),
                 now.cpuMicrosPerRequest(),
                 now.cpuMicrosPerRequest() / base.cpuMicrosPerRequest(),
-                now.p99Millis()));
+                now.p99Millis());
     }
 }

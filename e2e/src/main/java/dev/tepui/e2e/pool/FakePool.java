@@ -32,7 +32,6 @@ public final class FakePool implements AutoCloseable {
     private final StringBuilder hosts = new StringBuilder();
     private final List<HttpServer> members = new ArrayList<>();
     private final AtomicLong statusReads = new AtomicLong();
-    private final Map<String, Long> tableReads = new ConcurrentSkipListMap<>();
     private final Map<String, Long> declarations = new ConcurrentSkipListMap<>();
     private final Map<String, String> formed = new ConcurrentSkipListMap<>();
     private final Map<String, ObjectNode> tables = new ConcurrentSkipListMap<>();
@@ -77,16 +76,6 @@ public final class FakePool implements AutoCloseable {
     /** The number of status requests that the operator has sent to the last member. */
     public long statusReads() {
         return statusReads.get();
-    }
-
-    /** The number of reads by the operator, for all tables. A list reads each table once. */
-    public long tableReads() {
-        return tableReads.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    /** The number of times the operator has read this table. */
-    public long tableReads(String table) {
-        return tableReads.getOrDefault(table, 0L);
     }
 
     /** How often the operator declared this table. */
@@ -229,13 +218,9 @@ public final class FakePool implements AutoCloseable {
             case "GET /v1/tables" -> {
                 ObjectNode all = JSON.createObjectNode();
                 tables.values().forEach(all.putArray("tables")::add);
-                tables.keySet().forEach(listed -> tableReads.merge(listed, 1L, Long::sum));
                 reply(exchange, all);
             }
-            case "GET /v1/tables/*" -> {
-                tableReads.merge(name, 1L, Long::sum);
-                reply(exchange, tables.get(name));
-            }
+            case "GET /v1/tables/*" -> reply(exchange, tables.get(name));
             case "PUT /v1/tables/*" -> {
                 declarations.merge(name, 1L, Long::sum);
                 put(name, JSON.readTree(body), exchange);

@@ -110,12 +110,12 @@ class GitOpsProcessTest {
         awaitCurrent(TABLES + "everything", "Everything");
         // A change that the operator observes but did not make.
         api.mergePatch(STATEFUL_SET, "{\"metadata\": {\"annotations\": {\"owner\": \"other\"}}}");
-        awaitQuiet("Everything");
+        awaitQuiet();
         Map<String, JsonNode> before = api.objects(NAMESPACE);
         int writes = operator.requests().writesOfOperator().size();
         long declarations = pool.declarations("Everything");
 
-        awaitReconciles("Everything", RECONCILES);
+        awaitReconciles(RECONCILES);
 
         assertThat(operator.requests().writesOfOperator()).hasSize(writes);
         assertThat(api.objects(NAMESPACE)).isEqualTo(before).hasSizeGreaterThan(12);
@@ -235,7 +235,7 @@ class GitOpsProcessTest {
     void shouldSkipAPausedTableAndReconcileOnRequest() throws Exception {
         apply("paused", table("paused", ""));
         awaitCurrent("paused");
-        awaitQuiet("paused");
+        awaitQuiet();
         api.mergePatch(TABLES + "paused", PAUSE);
         operator.awaitReason(TABLES + "paused", "Paused", "PausedByAnnotation");
 
@@ -423,11 +423,11 @@ class GitOpsProcessTest {
 
     /** Asserts that the spec is unchanged, and that nothing tries to modify it or the table. */
     private static void shouldBeSteady(String name, String manifest) throws Exception {
-        awaitQuiet(name);
+        awaitQuiet();
         String version = api.get(TABLES + name).at("/metadata/resourceVersion").asText();
         long declarations = pool.declarations(name);
 
-        awaitReconciles(name, 5);
+        awaitReconciles(5);
 
         JsonNode table = api.get(TABLES + name);
         assertThat(table.path("spec")).isEqualTo(YAML.readTree(manifest).path("spec"));
@@ -455,10 +455,10 @@ class GitOpsProcessTest {
     }
 
     /** Waits until the operator has reconciled several times without writing anything. */
-    private static void awaitQuiet(String tableName) {
+    private static void awaitQuiet() {
         patiently().until(() -> {
             int writes = operator.requests().writesOfOperator().size();
-            awaitReconciles(tableName, 3);
+            awaitReconciles(3);
             return operator.requests().writesOfOperator().size() == writes;
         });
     }
@@ -468,10 +468,10 @@ class GitOpsProcessTest {
         return await().atMost(Duration.ofSeconds(300));
     }
 
-    private static void awaitReconciles(String tableName, int times) {
+    private static void awaitReconciles(int times) throws IOException, InterruptedException {
         long pools = pool.statusReads() + times;
-        long tables = pool.tableReads(tableName) + times;
-        patiently().until(() -> pool.statusReads() >= pools && pool.tableReads(tableName) >= tables);
+        operator.awaitTableReconciliations(times);
+        patiently().until(() -> pool.statusReads() >= pools);
     }
 
     private static String table(String name, String more) {

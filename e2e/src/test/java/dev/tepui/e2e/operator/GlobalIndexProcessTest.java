@@ -5,14 +5,12 @@ import static dev.tepui.e2e.operator.ProvisioningClient.PREFIX;
 import static dev.tepui.e2e.operator.ProvisioningClient.createTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.e2e.operator.ProvisioningClient.Response;
 import dev.tepui.e2e.pool.FakePool;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -122,7 +120,7 @@ class GlobalIndexProcessTest {
         assertThat(operator.condition(TABLES + "grown", "Reconciling").isMissingNode())
                 .isTrue();
         String version = version("grown");
-        awaitReads(6);
+        operator.awaitTableReconciliations(6);
         assertThat(version("grown")).isEqualTo(version);
     }
 
@@ -256,7 +254,7 @@ class GlobalIndexProcessTest {
         operator.awaitReady(TABLES + "unmentioned");
 
         apply("unmentioned", "");
-        awaitReads(3);
+        operator.awaitTableReconciliations(3);
         Response rejected = client.patch("unmentioned", CREATE);
 
         assertThat(api.get(TABLES + "unmentioned").path("spec").has("globalSecondaryIndexes"))
@@ -278,11 +276,5 @@ class GlobalIndexProcessTest {
 
     private static String version(String table) throws IOException, InterruptedException {
         return api.get(TABLES + table).at("/metadata/resourceVersion").asText();
-    }
-
-    /** Waits until the operator has read the tables the given number of times. */
-    private static void awaitReads(int times) {
-        long reads = pool.tableReads() + times * (long) pool.tableNames().size();
-        await().atMost(Duration.ofSeconds(60)).until(() -> pool.tableReads() >= reads);
     }
 }

@@ -11,12 +11,16 @@ import dev.tepui.e2e.kube.controller.NamespacedObjects;
 import dev.tepui.e2e.kube.server.KubernetesApi;
 import dev.tepui.e2e.kube.server.TestApiServer;
 import dev.tepui.e2e.pool.FakePool;
+import dev.tepui.e2e.process.Metrics;
 import dev.tepui.e2e.project.ProjectFiles;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.BindException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -233,6 +237,23 @@ final class OperatorUnderTest implements AutoCloseable {
     /** The requests sent to the Kubernetes API. */
     RequestLog requests() {
         return requests;
+    }
+
+    /** Waits until the operator has reconciled each Table this often, on average. */
+    void awaitTableReconciliations(int times) throws IOException, InterruptedException {
+        double enough = tableReconciliations()
+                + times
+                        * api.get("/apis/tepui.dev/v1alpha1/tables")
+                                .get("items")
+                                .size();
+        await().atMost(Duration.ofMinutes(5)).until(() -> tableReconciliations() >= enough);
+    }
+
+    private double tableReconciliations() throws IOException {
+        try (InputStream metrics = URI.create(url() + "/q/metrics").toURL().openStream()) {
+            return Metrics.parse(new String(metrics.readAllBytes(), StandardCharsets.UTF_8))
+                    .sum("operator_sdk_controllers_execution_reconcile_seconds_count", "controller=\"table\"");
+        }
     }
 
     /** The URL at which storage nodes of TLS-enabled pools call the operator. */

@@ -2,6 +2,7 @@ package dev.tepui.e2e.bench.control;
 
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.kube.loop.ObjectKey;
+import dev.tepui.e2e.process.Metrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

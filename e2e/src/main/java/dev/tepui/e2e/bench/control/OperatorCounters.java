@@ -1,5 +1,6 @@
 package dev.tepui.e2e.bench.control;
 
+import dev.tepui.e2e.process.Metrics;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,7 @@
 package dev.tepui.e2e.bench.control;
 
 import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.e2e.process.Metrics;
 import dev.tepui.e2e.process.ProcessUsage;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;

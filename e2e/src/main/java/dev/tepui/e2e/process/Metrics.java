@@ -1,4 +1,4 @@
-package dev.tepui.e2e.bench.control;
+package dev.tepui.e2e.process;
 
 import java.util.HashMap;
 import java.util.List;
@@ -9,9 +9,9 @@ import java.util.Map;
  *
  * @param series the values, keyed by name and labels as they appear in the scrape
  */
-record Metrics(Map<String, Double> series) {
+public record Metrics(Map<String, Double> series) {
     /** Reads Prometheus' text format. */
-    static Metrics parse(String text) {
+    public static Metrics parse(String text) {
         Map<String, Double> series = new HashMap<>();
         text.lines().filter(line -> !line.startsWith("#")).forEach(line -> {
             int end = line.lastIndexOf(' ');
@@ -24,7 +24,7 @@ record Metrics(Map<String, Double> series) {
      * Sums all series that have the name and all the labels, each written as {@code name="value"}. Returns 0 if none
      * matches.
      */
-    double sum(String name, String... labels) {
+    public double sum(String name, String... labels) {
         return series.entrySet().stream()
                 .filter(entry -> entry.getKey().equals(name) || entry.getKey().startsWith(name + "{"))
                 .filter(entry -> List.of(labels).stream().allMatch(entry.getKey()::contains))
