@@ -51,14 +51,14 @@ class ManualTest {
     }
 
     @Test
-    void shouldListEveryPageInTheReadme() throws IOException {
-        String readme = Files.readString(ROOT.resolve("README.md"));
+    void shouldListEveryPageInTheIndex() throws IOException {
+        String index = Files.readString(ROOT.resolve("docs/README.md"));
         try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
             assertThat(docs.map(page -> page.getFileName().toString())
-                            .filter(name -> name.endsWith(".md"))
+                            .filter(name -> name.endsWith(".md") && !name.equals("README.md"))
                             .toList())
                     .isNotEmpty()
-                    .allSatisfy(name -> assertThat(readme).contains("(docs/" + name + ")"));
+                    .allSatisfy(name -> assertThat(index).contains("(" + name + ")"));
         }
     }
 
