@@ -4,7 +4,7 @@ import dev.tepui.storage.group.encryption.KeyService;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.keys.KeyServiceHttpClient.Request;
-import dev.tepui.storage.node.tls.ReloadingTrustManager;
+import dev.tepui.storage.wire.http.TrustManagers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -101,7 +101,7 @@ public final class Vault implements KeyService {
         Path file = settings.directory().resolve(CAS);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {ReloadingTrustManager.of(Files.readAllBytes(file))}, null);
+            context.init(null, new TrustManager[] {TrustManagers.of(Files.readAllBytes(file))}, null);
             return context;
         } catch (NoSuchFileException none) {
             return null;

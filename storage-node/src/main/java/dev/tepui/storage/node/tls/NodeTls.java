@@ -4,6 +4,7 @@ import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.node.mounted.MountedFiles;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.wire.http.TrustManagers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -81,7 +82,7 @@ public final class NodeTls {
                 : MountedFiles.of(
                         "TEPUI_PROVISIONING_CA_FILE",
                         file,
-                        (files, latest) -> ReloadingTrustManager.of(MountedFiles.content(files, operatorFile)));
+                        (files, latest) -> TrustManagers.of(MountedFiles.content(files, operatorFile)));
     }
 
     private static TlsCredential credential(Map<String, byte[]> files) throws Exception {
@@ -93,8 +94,7 @@ public final class NodeTls {
         TlsCredential credential = credential(files);
         // The self-test trusts the certificate itself; which CAs clients trust is up to them.
         SSLContext context = context(
-                new ReloadingKeyManager(credential),
-                ReloadingTrustManager.of(MountedFiles.content(files, CERTIFICATE)));
+                new ReloadingKeyManager(credential), TrustManagers.of(MountedFiles.content(files, CERTIFICATE)));
         SSLEngine client = context.createSSLEngine();
         client.setUseClientMode(true);
         SSLEngine server = context.createSSLEngine();
@@ -110,13 +110,11 @@ public final class NodeTls {
             throw new IllegalArgumentException("plain must be Open or Closed, not '" + plain + "'");
         }
         MemberTls tls = new MemberTls(
-                context(
-                        new ReloadingKeyManager(credential),
-                        ReloadingTrustManager.of(MountedFiles.content(files, CAS))),
+                context(new ReloadingKeyManager(credential), TrustManagers.of(MountedFiles.content(files, CAS))),
                 host,
                 plain.equals("Open"));
         if (latest == null && isExpired(credential)) {
-            // Peers will reject the expired certificate, but a node that does not start cannot serve any client.
+            // Peers reject it unless it is their own as well, but a node that does not start cannot serve any client.
             return new Member(credential, tls);
         }
         TlsSelfTest.run(tls.clientEngine(host, 0), tls.serverEngine());

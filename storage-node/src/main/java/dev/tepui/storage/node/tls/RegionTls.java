@@ -6,6 +6,7 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionPeers;
 import dev.tepui.storage.pool.region.RegionPeers.Endpoint;
 import dev.tepui.storage.pool.region.RegionPeers.Peer;
+import dev.tepui.storage.wire.http.TrustManagers;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -91,7 +92,7 @@ public final class RegionTls {
                     "there is no CA certificate of " + region + " yet: " + RegionPeers.copyInstruction(region, here));
         }
         try {
-            return new Peer(region, place, ReloadingTrustManager.of(cas.getBytes(StandardCharsets.UTF_8)), null);
+            return new Peer(region, place, TrustManagers.of(cas.getBytes(StandardCharsets.UTF_8)), null);
         } catch (Exception unusable) {
             return new Peer(
                     region,

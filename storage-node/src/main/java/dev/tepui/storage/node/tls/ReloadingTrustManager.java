@@ -1,17 +1,10 @@
 package dev.tepui.storage.node.tls;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** A trust manager that delegates each check to the most recently loaded CA certificates. */
@@ -20,22 +13,6 @@ public final class ReloadingTrustManager extends X509ExtendedTrustManager {
 
     ReloadingTrustManager(Supplier<X509ExtendedTrustManager> latest) {
         this.latest = latest;
-    }
-
-    /** Returns a trust manager that trusts only the certificates of a PEM file. Throws if the file has none. */
-    public static X509ExtendedTrustManager of(byte[] trusted) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (Certificate one :
-                CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(trusted))) {
-            store.setCertificateEntry(Integer.toString(store.size()), one);
-        }
-        if (store.size() == 0) {
-            throw new CertificateException("the CA bundle contains no certificate");
-        }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.tepui.storage.node.training;
 
+import dev.tepui.storage.wire.http.TrustManagers;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,7 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** The self-signed certificate of a training run. The JDK has no API to create one, so this class runs keytool. */
 final class TrainingCertificate {
@@ -36,10 +38,8 @@ final class TrainingCertificate {
         Files.writeString(directory.resolve("tls.key"), pem("PRIVATE KEY", key));
         // A member without a certificate can then join.
         Files.writeString(directory.resolve("plain"), "Open");
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        context.init(null, new TrustManager[] {TrustManagers.of(certificate.getBytes(StandardCharsets.UTF_8))}, null);
         return context.getSocketFactory();
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.provisioning;
 
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.wire.http.BoundedRequest;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -12,9 +13,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.TrustOptions;
 import java.net.URI;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.TrustManager;
 
@@ -64,20 +63,16 @@ public final class OperatorConnection implements AutoCloseable {
         if (!secret.isEmpty()) {
             options.putHeader("Authorization", "Bearer " + secret);
         }
-        CompletableFuture<Void> connected = new CompletableFuture<>();
-        Future<Response> answer = client.request(options).compose(request -> {
-            connected.complete(null);
-            return request.send(body)
-                    .compose(response -> response.body().map(bytes -> {
-                        if (bytes.length() > RESPONSE_MAX_BYTES) {
-                            throw new IllegalStateException("the response is too large");
-                        }
-                        return new Response(response.statusCode(), bytes);
-                    }));
-        });
-        return answer.timeout(withinMillis, TimeUnit.MILLISECONDS)
+        BoundedRequest request = new BoundedRequest(client, options, body, RESPONSE_MAX_BYTES);
+        return request.send(withinMillis)
+                .map(response -> {
+                    if (response.isTruncated()) {
+                        throw new IllegalStateException("the response is too large");
+                    }
+                    return new Response(response.head().statusCode(), response.body());
+                })
                 .recover(failure -> Future.failedFuture(
-                        connected.isDone()
+                        request.mayHaveArrived()
                                 ? new Groups.OutcomeUnknownException(
                                         "the operator did not respond: " + FailureText.of(failure))
                                 : new Groups.UnavailableException(

@@ -3,15 +3,13 @@ package dev.tepui.storage.pool.region;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
 import dev.tepui.storage.pool.region.RegionPeers.Peer;
+import dev.tepui.storage.wire.http.BoundedRequest;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -132,56 +130,12 @@ final class RegionConnection implements AutoCloseable {
                 .setPort(peer.endpoint().port())
                 .setURI(path)
                 .setFollowRedirects(false);
-        Attempt attempt = new Attempt(client, options, body);
-        return attempt.respond()
-                // The peer may close a connection just as it is reused. All requests are idempotent, so retry.
-                .recover(failure ->
-                        failure instanceof HttpClosedException ? attempt.respond() : Future.failedFuture(failure))
-                .timeout(withinMillis, TimeUnit.MILLISECONDS)
-                .onFailure(failure -> attempt.abort())
+        return new BoundedRequest(client, options, body == null ? null : Buffer.buffer(body), RESPONSE_MAX_BYTES)
+                .sendIdempotent(withinMillis)
+                .map(this::bodyOf)
                 .recover(failure -> Future.failedFuture(
                         failure instanceof UnreachableException ? failure : unreachable(peer, failure)))
                 .toCompletionStage();
-    }
-
-    /** A request that can be aborted, so that it does not occupy its connection for as long as it hangs. */
-    private final class Attempt {
-        private final HttpClientAgent client;
-        private final RequestOptions options;
-        private final byte[] body;
-        private HttpClientRequest inFlight;
-        private boolean over;
-
-        Attempt(HttpClientAgent client, RequestOptions options, byte[] body) {
-            this.client = client;
-            this.options = options;
-            this.body = body;
-        }
-
-        Future<Buffer> respond() {
-            return client.request(options).compose(request -> {
-                request.exceptionHandler(broken ->
-                        LOG.debug("a request to a region failed region={} reason={}", region, FailureText.of(broken)));
-                if (!isWanted(request)) {
-                    request.reset();
-                    return Future.failedFuture(new IllegalStateException("the request timed out before it was sent"));
-                }
-                return (body == null ? request.send() : request.send(Buffer.buffer(body)))
-                        .compose(response -> read(request, response));
-            });
-        }
-
-        private synchronized boolean isWanted(HttpClientRequest request) {
-            inFlight = request;
-            return !over;
-        }
-
-        synchronized void abort() {
-            over = true;
-            if (inFlight != null) {
-                inFlight.reset();
-            }
-        }
     }
 
     private UnreachableException unreachable(Peer peer, Throwable failure) {
@@ -202,32 +156,21 @@ final class RegionConnection implements AutoCloseable {
         return new UnreachableException(region + " does not respond at " + peer.endpoint() + ": " + shortened(reason));
     }
 
-    private Future<Buffer> read(HttpClientRequest request, HttpClientResponse response) {
-        Promise<Buffer> answer = Promise.promise();
-        Buffer body = Buffer.buffer();
-        response.handler(part -> {
-            body.appendBuffer(part);
-            if (body.length() > RESPONSE_MAX_BYTES) {
-                answer.tryFail(new UnreachableException(region + " returned a response that is too large"));
-                request.reset();
-            }
-        });
-        response.endHandler(end -> {
-            if (response.statusCode() == 200) {
-                answer.tryComplete(body);
-            } else {
-                answer.tryFail(
-                        new UnreachableException(region + " rejected the request: " + shortened(body.toString())));
-            }
-            if (response.statusCode() == RegionServer.UNKNOWN_CALLER) {
-                // Invalidate the TLS session too, because a connection that resumes it would present the same
-                // certificate.
-                request.connection().sslSession().invalidate();
-                request.connection().close();
-            }
-        });
-        response.exceptionHandler(answer::tryFail);
-        return answer.future();
+    private Buffer bodyOf(BoundedRequest.Response response) {
+        if (response.isTruncated()) {
+            throw new UnreachableException(region + " returned a response that is too large");
+        }
+        if (response.head().statusCode() == RegionServer.UNKNOWN_CALLER) {
+            // A connection that resumes the TLS session would present the same certificate.
+            HttpConnection connection = response.head().request().connection();
+            connection.sslSession().invalidate();
+            connection.close();
+        }
+        if (response.head().statusCode() != 200) {
+            throw new UnreachableException(region + " rejected the request: "
+                    + shortened(response.body().toString()));
+        }
+        return response.body();
     }
 
     private static String shortened(String text) {

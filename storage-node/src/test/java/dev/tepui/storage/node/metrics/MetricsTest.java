@@ -28,7 +28,6 @@ import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.model.table.TableReplicas;
-import dev.tepui.storage.node.tls.ReloadingTrustManager;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.admission.Admission;
@@ -40,6 +39,7 @@ import dev.tepui.storage.pool.region.RegionPeers.Peer;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.task.TaskMonitor;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.http.TrustManagers;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
 import java.io.IOException;
@@ -280,8 +280,7 @@ class MetricsTest {
     private void watchCas() throws IOException, GeneralSecurityException {
         TestCa last = new TestCa("last", Duration.ofDays(1));
         TestCa next = new TestCa("next", Duration.ofDays(9));
-        X509TrustManager both =
-                ReloadingTrustManager.of(TestCa.bundle(next, last).getBytes(StandardCharsets.UTF_8));
+        X509TrustManager both = TrustManagers.of(TestCa.bundle(next, last).getBytes(StandardCharsets.UTF_8));
         Endpoint endpoint = new Endpoint("db.example.com", 8030);
         RegionPeers peers = new RegionPeers(List.of(
                 new Peer("eu-west-1", endpoint, both, null), new Peer("ap-south-1", endpoint, null, "not known")));

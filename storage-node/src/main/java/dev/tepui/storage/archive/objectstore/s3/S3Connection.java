@@ -2,12 +2,16 @@ package dev.tepui.storage.archive.objectstore.s3;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
+import dev.tepui.storage.wire.http.TrustManagers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
@@ -77,12 +81,23 @@ final class S3Connection implements AutoCloseable {
         }
     }
 
+    private TrustManager[] trustManagers() {
+        try {
+            return new TrustManager[] {TrustManagers.withDefaults(Files.readAllBytes(settings.caFile()))};
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("cannot read the CA certificates", unreadable);
+        } catch (GeneralSecurityException malformed) {
+            throw new IllegalArgumentException(
+                    settings.caFile() + " has no valid certificates in PEM format", malformed);
+        }
+    }
+
     private S3Client connect() {
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
                 .connectionTimeout(timeouts.connecting())
                 .socketTimeout(timeouts.silence());
         if (settings.caFile() != null) {
-            http.tlsTrustManagersProvider(() -> S3TrustStore.withCertificatesFrom(settings.caFile()));
+            http.tlsTrustManagersProvider(this::trustManagers);
         }
         return S3Client.builder()
                 .httpClientBuilder(http)

@@ -4,21 +4,16 @@ import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceException.Kind;
 import dev.tepui.storage.background.migration.source.SourceSettings;
 import dev.tepui.storage.model.identity.ExternalCredentials;
-import java.io.ByteArrayInputStream;
+import dev.tepui.storage.wire.http.TrustManagers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -124,18 +119,7 @@ final class SourceConnection implements AutoCloseable {
 
     private TrustManager[] trust(String certificates) {
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.UTF_8)))) {
-                store.setCertificateEntry("ca-" + store.size(), certificate);
-            }
-            if (store.size() == 0) {
-                throw new CertificateException("no certificates");
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return factory.getTrustManagers();
+            return new TrustManager[] {TrustManagers.of(certificates.getBytes(StandardCharsets.UTF_8))};
         } catch (GeneralSecurityException | IOException malformed) {
             throw new SourceException(
                     Kind.CREDENTIALS_MISSING,

@@ -1,0 +1,2 @@
+/** What the node's HTTP and TLS clients share. */
+package dev.tepui.storage.wire.http;
