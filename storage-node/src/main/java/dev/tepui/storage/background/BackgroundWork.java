@@ -66,6 +66,8 @@ import dev.tepui.storage.pool.catalogue.TimeToLivePropagationStep;
 import dev.tepui.storage.pool.catalogue.VersionCleanupStep;
 import dev.tepui.storage.pool.migration.MigrationStep;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Worker;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,29 +133,17 @@ public final class BackgroundWork implements AutoCloseable {
             long archiveBacklogBytes,
             AllowedSources migrationSources) {}
 
-    private final TableStepRunner tableWork;
-    private final ChangeLogTrimmer trimming;
+    private final List<Worker> workers = new ArrayList<>();
     private final RegionWork regions;
     private final MigrationWork migrations;
     private final DeliveryScheduler deliveries;
-    private final ExpiryIndexer expiryIndexing;
     private final ExpirySweeper expirySweeping;
-    private final TimeMarker timeMarking;
     private final TransactionRecovery transactionRecovery;
-    private final GroupRebalancer balancing;
-    private final GroupMover groupMoves;
     private final SplitCoordinator splitting;
-    private final RecoveryRepair recoveryRepair;
-    private final HotGroupDetector hotGroupDetector;
     private final PoolVersionUpgrader versionUpgrader;
-    private final TableAutoscaler tableScaling;
-    private final VectorLoader vectorLoading;
-    private final SpaceReclamation spaceReclamation;
     private final CrashGuard crashGuard;
-    private final JobScheduler jobs;
     private final ArchiveWork archiveWork;
     private final ShutdownArchiver finalArchiving;
-    private final CompactionPacer compactionPacing;
     private final BackgroundRunner runner;
 
     /** Creates the workers; {@link #start} starts them. */
@@ -164,64 +154,69 @@ public final class BackgroundWork implements AutoCloseable {
         Tables tables = pool.tables();
         runner = parts.runner();
         Executor executor = runner.lane("delivery", DELIVERY_THREADS);
-        tableWork = tableWork(parts, streamRetentionMillis);
-        trimming = trimming(pool, runner, streamRetentionMillis);
-        regions = new RegionWork(pool, runner, executor, parts.regions());
-        migrations = new MigrationWork(pool, runner, migrationParts(parts, migrationSources, limits));
-        deliveries = new DeliveryScheduler(
+        add(tableWork(parts, streamRetentionMillis));
+        add(trimming(pool, runner, streamRetentionMillis));
+        regions = add(new RegionWork(pool, runner, executor, parts.regions()));
+        migrations = add(new MigrationWork(pool, runner, migrationParts(parts, migrationSources, limits)));
+        deliveries = add(new DeliveryScheduler(
                 new DeliveryScheduler.Parts(groups, runner, executor, parts.observer()),
                 new DeliveryScheduler.Scope(
                         tables::current,
                         table -> consumers(parts, table),
                         pool::leads,
-                        group -> RaftLeadership.of(pool.consensus(), group)));
-        expiryIndexing = new ExpiryIndexer(groups, tables::current, pool::leads, runner);
-        timeMarking = new TimeMarker(new TimeMarker.Parts(
-                groups, tables::current, pool::leads, pool.clock()::millis, pool.placements()::poolVersion, runner));
-        transactionRecovery = new TransactionRecovery(groups, pool::leads, runner);
-        balancing = new GroupRebalancer(
-                new GroupRebalancer.Parts(groups, pool.placements(), pool.loads()::loads, pool::leads, runner));
-        groupMoves = new GroupMover(new GroupMover.Parts(
+                        group -> RaftLeadership.of(pool.consensus(), group))));
+        add(new ExpiryIndexer(groups, tables::current, pool::leads, runner));
+        add(new TimeMarker(new TimeMarker.Parts(
+                groups, tables::current, pool::leads, pool.clock()::millis, pool.placements()::poolVersion, runner)));
+        transactionRecovery = add(new TransactionRecovery(groups, pool::leads, runner));
+        add(new GroupRebalancer(
+                new GroupRebalancer.Parts(groups, pool.placements(), pool.loads()::loads, pool::leads, runner)));
+        add(new GroupMover(new GroupMover.Parts(
                 groups,
                 pool.placements(),
                 pool.consensus()::replicas,
                 pool.self().address(),
-                runner));
-        splitting = new SplitCoordinator(
-                new SplitCoordinator.Parts(groups, pool.placements(), pool.consensus()::replica, runner));
-        recoveryRepair = new RecoveryRepair(pool, runner);
-        hotGroupDetector = new HotGroupDetector(new HotGroupDetector.Parts(
+                runner)));
+        splitting = add(new SplitCoordinator(
+                new SplitCoordinator.Parts(groups, pool.placements(), pool.consensus()::replica, runner)));
+        add(new RecoveryRepair(pool, runner));
+        add(new HotGroupDetector(new HotGroupDetector.Parts(
                 groups,
                 pool.placements(),
                 pool.consensus()::replicas,
                 pool.locals()::writtenHashes,
                 pool.locals()::itemBytes,
                 runner.machine().processors(),
-                runner));
-        versionUpgrader = new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(
+                runner)));
+        versionUpgrader = add(new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(
                 groups,
                 pool.placements(),
                 pool::leads,
                 pool.self(),
                 pool.consensus().messenger(),
-                runner));
-        expirySweeping = new ExpirySweeper(new ExpirySweeper.Parts(
+                runner)));
+        expirySweeping = add(new ExpirySweeper(new ExpirySweeper.Parts(
                 groups,
                 tables::current,
                 pool::leads,
                 pool.clock()::millis,
                 runner,
                 limits.collectionMaxBytes(),
-                parts.expired()));
-        tableScaling = tableScaling(pool, runner);
-        vectorLoading = new VectorLoader(pool.vectors(), runner);
-        spaceReclamation = new SpaceReclamation(parts.storage().store(), pool.resourcePressure()::disk, runner);
-        compactionPacing = new CompactionPacer(parts.storage().compactions(), pool.resourcePressure()::disk, runner);
+                parts.expired())));
+        add(tableScaling(pool, runner));
+        add(new VectorLoader(pool.vectors(), runner));
+        add(new SpaceReclamation(parts.storage().store(), pool.resourcePressure()::disk, runner));
+        add(new CompactionPacer(parts.storage().compactions(), pool.resourcePressure()::disk, runner));
         JobScheduler.Parts jobParts = jobParts(parts);
         crashGuard = new CrashGuard(jobParts, parts.attempts());
-        jobs = new JobScheduler(jobParts, works(parts, limits, crashGuard));
-        archiveWork = archiveWork(parts, limits);
+        add(new JobScheduler(jobParts, works(parts, limits, crashGuard)));
+        archiveWork = add(archiveWork(parts, limits));
         finalArchiving = archiveWork.finalArchiving(peers(pool));
+    }
+
+    private <W extends Worker> W add(W worker) {
+        workers.add(worker);
+        return worker;
     }
 
     private static TableStepRunner tableWork(Parts parts, long streamRetentionMillis) {
@@ -240,11 +235,11 @@ public final class BackgroundWork implements AutoCloseable {
         PoolMember pool = parts.pool();
         Groups groups = pool.groups();
         Supplier<Catalogue> catalogue = pool.tables()::current;
-        FinalBackupStep lastMoments = new FinalBackupStep(groups, pool::poolId, pool.clock()::estimateMillis);
+        FinalBackupStep finalBackups = new FinalBackupStep(groups, pool::poolId, pool.clock()::estimateMillis);
         GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock()::timestampMillis, parts.runner());
         return List.of(
                 sealing,
-                new TableRemovalStep(groups, catalogue, lastMoments),
+                new TableRemovalStep(groups, catalogue, finalBackups),
                 new ConsumerPropagationStep(groups),
                 new RestoreSwitchStep(groups, catalogue, sealing),
                 new IndexCompletionStep(groups),
@@ -255,7 +250,7 @@ public final class BackgroundWork implements AutoCloseable {
                 new ReplacedTableReleaseStep(
                         groups,
                         catalogue,
-                        lastMoments,
+                        finalBackups,
                         pool.clock()::timestampMillis,
                         parts.objectStores().ofPool() != null));
     }
@@ -353,28 +348,8 @@ public final class BackgroundWork implements AutoCloseable {
 
     /** Starts all tasks. */
     public void start() {
-        tableWork.start();
-        trimming.start();
-        deliveries.start();
-        regions.start();
-        migrations.start();
-        expiryIndexing.start();
-        expirySweeping.start();
-        timeMarking.start();
-        transactionRecovery.start();
-        balancing.start();
-        groupMoves.start();
-        splitting.start();
-        recoveryRepair.start();
-        hotGroupDetector.start();
-        versionUpgrader.start();
-        tableScaling.start();
-        vectorLoading.start();
-        spaceReclamation.start();
-        compactionPacing.start();
         crashGuard.start();
-        jobs.start();
-        archiveWork.start();
+        workers.forEach(Worker::start);
     }
 
     /** Returns this node's scheduler of change deliveries. */
@@ -429,27 +404,7 @@ public final class BackgroundWork implements AutoCloseable {
 
     @Override
     public void close() {
-        tableWork.close();
-        trimming.close();
-        deliveries.close();
-        regions.close();
-        migrations.close();
-        expiryIndexing.close();
-        expirySweeping.close();
-        timeMarking.close();
-        transactionRecovery.close();
-        balancing.close();
-        groupMoves.close();
-        splitting.close();
-        recoveryRepair.close();
-        hotGroupDetector.close();
-        versionUpgrader.close();
-        tableScaling.close();
-        vectorLoading.close();
-        spaceReclamation.close();
-        compactionPacing.close();
-        jobs.close();
-        archiveWork.close();
+        workers.forEach(Worker::close);
         runner.close();
         crashGuard.close();
     }

@@ -10,6 +10,7 @@ import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.KeyService;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.model.pool.MemberList;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.admin.EncryptionJson;
 import dev.tepui.storage.pool.PoolMember;
@@ -148,7 +149,7 @@ final class FileEncryption implements AutoCloseable {
     }
 
     private void begin(PoolVersion version) {
-        if (!ring.isActive() && version.isAtLeast(PoolVersion.SECURITY)) {
+        if (!ring.isActive() && version.supports(PoolFeature.ENCRYPTION_AT_REST)) {
             LOG.info("enabled encryption at rest for new files");
             ring.activate();
         }

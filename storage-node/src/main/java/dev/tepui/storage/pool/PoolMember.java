@@ -5,7 +5,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.HnswCache;
 import dev.tepui.storage.model.pool.MemberList.Member;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.capacity.CapacityCoordinatorClient;
 import dev.tepui.storage.pool.capacity.Consumption;
@@ -235,7 +235,7 @@ public final class PoolMember implements AutoCloseable {
     }
 
     private boolean maySaveHnswIndexes() {
-        return parts.placements().poolVersion() >= PoolVersion.BULK_OPERATIONS
+        return parts.placements().supports(PoolFeature.HNSW_FILES)
                 && !resourcePressure.disk().nearlyLow();
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
@@ -315,7 +316,7 @@ public final class GrantCache {
                     new Decision(responses.get(i), atMillis, atMillis),
                     (last, response) -> !last.allowed() && last.atMillis() > atMillis ? last : response);
         }
-        if (!revoked.isEmpty() && version.isAtLeast(PoolVersion.SAFEGUARDS)) {
+        if (!revoked.isEmpty() && version.supports(PoolFeature.SHARED_DENIALS)) {
             members.revoke(new PeerGrantExchange.Question(who.namespace(), who.name(), revoked));
         }
     }
@@ -346,7 +347,7 @@ public final class GrantCache {
 
     /** The decisions that the next process needs. Earlier releases cannot read denials. */
     private List<GrantCacheFile.StoredDecision> decisions() {
-        boolean withDenials = version.isAtLeast(PoolVersion.SAFEGUARDS);
+        boolean withDenials = version.supports(PoolFeature.SHARED_DENIALS);
         long now = scheduler.nowMillis();
         return known.entrySet().stream()
                 .filter(right -> now - right.getValue().atMillis() < OUTAGE_TTL_MILLIS)

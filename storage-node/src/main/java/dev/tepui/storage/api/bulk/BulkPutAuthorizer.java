@@ -14,7 +14,7 @@ import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.archive.bulk.BulkPutAccess;
 import dev.tepui.storage.archive.bulk.BulkPutRequest;
 import dev.tepui.storage.model.catalogue.BulkPut;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -48,7 +48,7 @@ public record BulkPutAuthorizer(AccessGate gate, Supplier<ApiModel> model) imple
     private static RecordCheck recordCheck(PlanAuthorizer plans, Table table) {
         // A plan needs only the table's keys, and none of its limits.
         CapacityAdmission unlimited = new CapacityAdmission(TableCapacities.UNLIMITED.of(table), table.name(), null);
-        TableAccess access = new TableAccess(table, Long.MAX_VALUE, () -> PoolVersion.BULK_OPERATIONS, unlimited);
+        TableAccess access = new TableAccess(table, Long.MAX_VALUE, PoolFeature.BULK_PUTS::since, unlimited);
         return put -> plans.authorize(List.of(ItemPlan.ofWrite(access, put, ReturnValues.NONE)));
     }
 }

@@ -13,7 +13,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Principal;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.Tables;
@@ -67,8 +67,8 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
         if (!backups.hasObjectStore()) {
             throw invalid("Bulk puts need an object store: set spec.objectStore of the StoragePool");
         }
-        if (!backups.poolVersion().isAtLeast(PoolVersion.BULK_OPERATIONS)) {
-            throw invalid("Bulk puts become available when all members of the pool have been upgraded");
+        if (!backups.poolVersion().supports(PoolFeature.BULK_PUTS)) {
+            throw invalid(PoolFeature.BULK_PUTS.rejection());
         }
         BulkPut put = new BulkPut(
                 table.name(),

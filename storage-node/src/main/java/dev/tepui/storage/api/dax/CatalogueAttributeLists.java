@@ -8,7 +8,7 @@ import dev.tepui.storage.model.catalogue.AttributeList;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.task.Stages;
@@ -39,9 +39,6 @@ public final class CatalogueAttributeLists implements AttributeLists {
     private static final String TOO_MANY = "One or more parameter values were invalid: Items have too many different"
             + " sets of attribute names for DAX clients. Do not use data, such as dates"
             + " or identifiers, as top-level attribute names; store it in a map";
-
-    private static final String BEING_UPGRADED =
-            "DAX is unavailable until all members of the pool have been upgraded. Please retry later";
 
     private static final String UNAVAILABLE =
             "The item's attribute names cannot be resolved right now. Please retry later";
@@ -130,8 +127,9 @@ public final class CatalogueAttributeLists implements AttributeLists {
     }
 
     private CompletionStage<Void> once(Object wanted, Supplier<CompletionStage<Void>> question) {
-        if (tables.current().poolVersion() < PoolVersion.ACCELERATOR) {
-            return CompletableFuture.failedFuture(ApiError.internalServerError(BEING_UPGRADED));
+        if (!tables.current().supports(PoolFeature.DAX)) {
+            return CompletableFuture.failedFuture(
+                    ApiError.internalServerError(PoolFeature.DAX.rejection() + ". Please retry later"));
         }
         CompletableFuture<Void> response = new CompletableFuture<>();
         CompletableFuture<Void> earlier = inFlight.putIfAbsent(wanted, response);

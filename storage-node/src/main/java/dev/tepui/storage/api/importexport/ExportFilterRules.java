@@ -4,11 +4,13 @@ import dev.tepui.storage.api.operation.ExpressionParameters;
 import dev.tepui.storage.api.operation.Filter;
 import dev.tepui.storage.api.operation.IndexAccess;
 import dev.tepui.storage.api.operation.TableAccess;
+import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.archive.importexport.ExportFilter;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.expression.Paths;
 import dev.tepui.storage.model.item.ItemSize;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.error.ApiError;
@@ -37,10 +39,7 @@ final class ExportFilterRules {
                         "Invalid Request: Invalid FilterSpecification: The specification can not be empty");
             }
             // A member of an earlier release would ignore the filter in the stored request and export everything.
-            if (!version.isAtLeast(PoolVersion.BULK_OPERATIONS)) {
-                throw ApiError.validation(
-                        "Filtered exports become available when all members of the pool have been upgraded");
-            }
+            UpgradeCheck.require(PoolFeature.FILTERED_EXPORTS, version.get());
             PARAMETERS.checkCombination(specification);
         }
         return ExportFilter.of(request);

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.migration.MigrationGate;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.LocalIndexes;
@@ -97,7 +98,7 @@ public final class TableAccess {
 
     /** The rules for items that are written now, which depend on the pool version. */
     public ItemRules rules() {
-        return poolVersion.isAtLeast(PoolVersion.FRESH_READS) ? ItemRules.SERVICE : ItemRules.FIRST;
+        return poolVersion.supports(PoolFeature.SERVICE_ITEM_RULES) ? ItemRules.SERVICE : ItemRules.FIRST;
     }
 
     /** The constraints that the secondary indexes place on their key attributes. */

@@ -1,9 +1,10 @@
 package dev.tepui.storage.api.policy;
 
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.PolicyText;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.Table;
@@ -84,10 +85,7 @@ record PolicyLookup(Tables tables) {
     /** Rejects storing a policy while any member could not read it. */
     void checkSupported(Policy policy) {
         int poolVersion = tables.current().poolVersion();
-        if (poolVersion < PoolVersion.SECURITY) {
-            throw ApiError.validation(
-                    "Resource-based policies are unavailable until all members of the pool have been upgraded");
-        }
+        UpgradeCheck.require(PoolFeature.POLICIES, poolVersion);
         PolicyJson.checkSupported(policy, poolVersion);
     }
 }

@@ -2,9 +2,10 @@ package dev.tepui.storage.api.stream;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Position;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.SequenceNumber;
 import dev.tepui.storage.wire.shape.Structure;
@@ -114,9 +115,8 @@ final class GetShardIterator implements Operation {
             throw ApiError.invalidParameter("Timestamp must not be in the future");
         }
         // Members of earlier releases cannot read an iterator with an unfinished search.
-        if (streams.tables().current().poolVersion() < PoolVersion.BULK_OPERATIONS) {
-            throw ApiError.validation("AT_TIMESTAMP becomes available when all members of the pool have been upgraded");
-        }
+        UpgradeCheck.require(
+                PoolFeature.TIMESTAMP_ITERATORS, streams.tables().current().poolVersion());
         return millis;
     }
 

@@ -5,7 +5,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.TakeoverUpdater;
 import dev.tepui.storage.pool.placement.Groups;
@@ -84,7 +84,7 @@ public record ArchiveContext(
 
     /** Returns whether archiving can run: the pool is bootstrapped and all its members support archives. */
     boolean isReady() {
-        return location.pool().get().isPresent() && catalogue.current().get().poolVersion() >= PoolVersion.BACKUPS;
+        return location.pool().get().isPresent() && catalogue.current().get().supports(PoolFeature.BACKUPS);
     }
 
     /** Changes what the catalogue records about predecessors. */

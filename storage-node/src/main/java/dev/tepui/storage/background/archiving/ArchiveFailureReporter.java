@@ -3,6 +3,7 @@ package dev.tepui.storage.background.archiving;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.task.ExponentialBackoff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +13,13 @@ import org.slf4j.LoggerFactory;
 /** Reports a group's archiving failures and computes the retry backoff. Used by one task at a time. */
 final class ArchiveFailureReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveFailureReporter.class);
-    private static final long RETRY_MIN_MILLIS = 500;
-    private static final long RETRY_MAX_MILLIS = 30_000;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(500, 30_000);
     private static final int REASON_MAX_LENGTH = 300;
 
     private final ArchiveContext parts;
     private final GroupReader group;
     private volatile long untilMillis = Long.MIN_VALUE;
-    private long pauseMillis = RETRY_MIN_MILLIS;
+    private int failures;
 
     /** The failures already recorded in the group, by table and capture. */
     private final Map<String, String> reported = new HashMap<>();
@@ -36,15 +36,14 @@ final class ArchiveFailureReporter {
 
     /** Resets the backoff after a success. */
     void reset() {
-        pauseMillis = RETRY_MIN_MILLIS;
+        failures = 0;
         reported.clear();
         untilMillis = Long.MIN_VALUE;
     }
 
     /** Starts a backoff period and doubles the next one. */
     void backOff() {
-        untilMillis = parts.scheduler().nowMillis() + pauseMillis;
-        pauseMillis = Math.min(2 * pauseMillis, RETRY_MAX_MILLIS);
+        untilMillis = parts.scheduler().nowMillis() + BACKOFF.millis(failures++);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.tepui.storage.archive.objectstore.VerifiedRpo;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletionStage;
  * Creates, starts and stops this node's archiving and backup tasks. Nothing is written to or deleted from the object
  * store until {@link StalePoolGuard} has confirmed that the stored objects match this pool.
  */
-public final class ArchiveWork implements AutoCloseable {
+public final class ArchiveWork implements Worker {
 
     private static final long POLL_MILLIS = 200;
     private static final long RETRY_MILLIS = 5_000;
@@ -45,7 +46,7 @@ public final class ArchiveWork implements AutoCloseable {
                 .withRetryDelay(RETRY_MILLIS);
     }
 
-    /** Starts the tasks. */
+    @Override
     public void start() {
         diskTasks.start();
         if (parts.location().store() != null) {

@@ -11,7 +11,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -72,7 +72,7 @@ final class BackupFinalizer implements ArchiveTask {
         Command.FinishBackup finish = finishCommand(backup.id(), groups);
         if (finish != null) {
             int poolVersion = parts.catalogue().current().get().poolVersion();
-            List<Position> ends = poolVersion >= PoolVersion.SAFEGUARDS ? finish.ends() : List.of();
+            List<Position> ends = PoolFeature.ARCHIVE_BOUNDS.isIn(poolVersion) ? finish.ends() : List.of();
             // The count is exact, so that a user who restores the backup can verify that none is missing.
             long items = counter.at(
                     backup.archive().endingAt(finish.ends()),

@@ -6,7 +6,7 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -49,7 +49,7 @@ final class BackupInspector implements ArchiveTask {
     public void run() {
         Catalogue catalogue = parts.catalogue().current().get();
         long now = parts.scheduler().nowMillis();
-        if (now < dueMillis || catalogue.poolVersion() < PoolVersion.WRITE_TRACKING) {
+        if (now < dueMillis || !catalogue.supports(PoolFeature.DAMAGED_BACKUPS)) {
             return;
         }
         List<Backup> completed = catalogue.backups().reversed().values().stream()

@@ -11,7 +11,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.List;
 
@@ -60,7 +60,7 @@ record GroupReader(Groups groups, ArchiveThreads threads, int group) {
     ReadReply.Page items(int table, KeyCodec.Range range, int poolVersion) {
         Read.GetRange get =
                 new Read.GetRange(table, range.from(), range.to(), Read.Direction.FORWARD, PAGE_ITEMS, PAGE_BYTES);
-        Read read = poolVersion >= PoolVersion.DISASTER_RECOVERY ? new Read.CopyRange(get) : get;
+        Read read = PoolFeature.DISASTER_RECOVERY.isIn(poolVersion) ? new Read.CopyRange(get) : get;
         return read(read) instanceof ReadReply.Page page ? page : null;
     }
 

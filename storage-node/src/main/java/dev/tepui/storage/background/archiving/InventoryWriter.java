@@ -3,7 +3,7 @@ package dev.tepui.storage.background.archiving;
 import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolInventory;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 
 /** Writes the pool's {@link PoolInventory} to the object store within a second of a table's creation or deletion. */
 final class InventoryWriter implements ArchiveTask {
@@ -41,8 +41,7 @@ final class InventoryWriter implements ArchiveTask {
         Catalogue catalogue = parts.catalogue().current().get();
         long now = parts.scheduler().nowMillis();
         boolean isDue = now >= compareAtMillis;
-        if (catalogue.poolVersion() < PoolVersion.DISASTER_RECOVERY
-                || !isDue && catalogue.version() == checkedVersion) {
+        if (!catalogue.supports(PoolFeature.DISASTER_RECOVERY) || !isDue && catalogue.version() == checkedVersion) {
             return;
         }
         PoolInventory inventory = PoolInventory.of(catalogue, PoolStateWriter.heartbeatMillis(parts));

@@ -8,7 +8,7 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -223,7 +223,7 @@ final class LostPoolTakeover implements ArchiveTask {
     }
 
     private boolean isRecorded() {
-        return parts.catalogue().current().get().poolVersion() >= PoolVersion.DISASTER_RECOVERY;
+        return parts.catalogue().current().get().supports(PoolFeature.DISASTER_RECOVERY);
     }
 
     private void record(UnaryOperator<Takeover> change) {

@@ -10,7 +10,7 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
 import dev.tepui.storage.task.OperationalException;
@@ -158,7 +158,7 @@ final class PoolStateWriter implements ArchiveTask {
         ForgottenBackups.adopt(parts);
         parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepBackups(List.of())));
         Catalogue catalogue = parts.latest();
-        if (catalogue.poolVersion() >= PoolVersion.SAFEGUARDS) {
+        if (catalogue.supports(PoolFeature.POOL_STATE_HISTORY)) {
             parts.location().files().add(state, catalogue.version());
         } else {
             parts.location().files().overwrite(state, catalogue.version());

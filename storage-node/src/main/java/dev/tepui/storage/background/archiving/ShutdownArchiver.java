@@ -9,7 +9,7 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.TaskFailureLog;
@@ -130,7 +130,7 @@ public final class ShutdownArchiver {
             return false;
         }
         Catalogue catalogue = parts.catalogue().current().get();
-        return catalogue.poolVersion() >= PoolVersion.DISASTER_RECOVERY
+        return catalogue.supports(PoolFeature.DISASTER_RECOVERY)
                 && !RecoveryCoverage.protectedTables(catalogue).isEmpty();
     }
 

@@ -16,7 +16,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.ItemSize;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.wire.error.ApiError;
 import java.io.IOException;
@@ -186,7 +186,7 @@ final class PartAttempt {
     }
 
     private Command.BulkOrigin origin(List<Long> positions) {
-        if (parts.catalogue().get().poolVersion() < PoolVersion.WRITE_TRACKING) {
+        if (!parts.catalogue().get().supports(PoolFeature.BULK_PUT_DEDUPLICATION)) {
             return null;
         }
         BulkProgress.Checkpoint last = BulkPutJob.progress(job).checkpoint(part);

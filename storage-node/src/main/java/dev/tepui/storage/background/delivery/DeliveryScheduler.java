@@ -6,6 +6,7 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
  * Runs one {@link Delivery} for each consumer of each table in each group that this node leads. Leaders of different
  * terms may deliver concurrently; consumers keep track of what they have received.
  */
-public final class DeliveryScheduler {
+public final class DeliveryScheduler implements Worker {
     /** How soon new tables, consumers and leaders are noticed. */
     private static final long PERIOD_MILLIS = 100;
 
@@ -64,19 +65,18 @@ public final class DeliveryScheduler {
     private Catalogue catalogue;
     private Set<Leadership> led = Set.of();
 
-    /** Creates the worker; {@link #start} starts it. */
     public DeliveryScheduler(Parts parts, Scope scope) {
         this.parts = parts;
         this.scope = scope;
         this.task = PeriodicTask.of("change-delivery", PERIOD_MILLIS, parts.runner(), this::refresh);
     }
 
-    /** Starts delivering. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops scheduling new rounds. */
+    @Override
     public void close() {
         task.close();
         deliveries.values().forEach(all -> all.forEach(Delivery::close));

@@ -4,7 +4,6 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
-import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
@@ -12,6 +11,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.TaskFailureLog;
+import dev.tepui.storage.task.Worker;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * finishes jobs whose parts are all done and deletes old job records. After a leader change, two nodes may run the same
  * part.
  */
-public final class JobScheduler {
+public final class JobScheduler implements Worker {
     /**
      * The scheduler's dependencies.
      *
@@ -94,12 +94,13 @@ public final class JobScheduler {
         this.rounds = new PeriodicTask("jobs", PERIOD_MILLIS, parts.runner(), this::round);
     }
 
-    /** Starts polling for jobs. */
+    @Override
     public void start() {
         rounds.start();
     }
 
     /** Stops starting tasks. The runner stops those in progress. */
+    @Override
     public void close() {
         rounds.close();
         closed.complete(null);
@@ -190,7 +191,7 @@ public final class JobScheduler {
     }
 
     private static Lane laneOf(Job job, Task task) {
-        return job.work() instanceof BulkPut && task.part() != Task.END ? Lane.BULK_PUTS : Lane.GENERAL;
+        return job.work().writesLikeAClient() && task.part() != Task.END ? Lane.BULK_PUTS : Lane.GENERAL;
     }
 
     private List<Task> tasks(Job job) {
@@ -245,7 +246,7 @@ public final class JobScheduler {
     private void finish(Task task, Command outcome) throws InterruptedException {
         report(outcome);
         // Do not rerun the task before this node's catalogue shows the result.
-        pauses.put(task, new Backoff(0, 0, parts.runner().nowMillis() + RetryPolicy.PAUSE_MAX_MILLIS, 0));
+        pauses.put(task, new Backoff(0, 0, parts.runner().nowMillis() + RetryPolicy.BACKOFF.maxMillis(), 0));
     }
 
     /** Runs the task and returns the command that reports its outcome to the catalogue. */
@@ -347,7 +348,7 @@ public final class JobScheduler {
                 LOG.info(
                         "cannot record a job's progress in the catalogue; retrying reason={}",
                         failure.getCause().toString());
-                if (parts.runner().machine().await(closed, RetryPolicy.PAUSE_MIN_MILLIS)) {
+                if (parts.runner().machine().await(closed, RetryPolicy.BACKOFF.minMillis())) {
                     return;
                 }
             }

@@ -1,13 +1,13 @@
 package dev.tepui.storage.background.job;
 
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.task.ExponentialBackoff;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Decides when a failed part of a job runs again, and when the job fails instead. Pure. */
 public final class RetryPolicy {
-    static final long PAUSE_MIN_MILLIS = 1_000;
-    static final long PAUSE_MAX_MILLIS = 60_000;
+    static final ExponentialBackoff BACKOFF = new ExponentialBackoff(1_000, 60_000);
 
     /**
      * How long a part may wait for the object store, for a quorum or for the archive. A job that never ends would pin
@@ -25,7 +25,7 @@ public final class RetryPolicy {
 
     /** The backoff after that many consecutive failures, at least one. */
     static long pauseMillis(int failures) {
-        return Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(failures - 1, 16));
+        return BACKOFF.millis(failures - 1);
     }
 
     /** Whether a part that has failed that often in a row, and for that long, fails its job. */

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
  * consumers and are past the retention period of any stream. Trimming is idempotent, so leaders of different terms may
  * run it concurrently.
  */
-public final class ChangeLogTrimmer {
+public final class ChangeLogTrimmer implements Worker {
     private static final int PAGE_CHANGES = 1_000;
     private static final int PAGE_BYTES = 1 << 20;
 
@@ -47,7 +48,6 @@ public final class ChangeLogTrimmer {
     private final Retention retention;
     private final PeriodicTask task;
 
-    /** Creates the worker; {@link #start} starts it. */
     public ChangeLogTrimmer(Parts parts, Retention retention) {
         this.parts = parts;
         this.retention = retention;
@@ -55,12 +55,12 @@ public final class ChangeLogTrimmer {
                 .withLongRuns();
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }

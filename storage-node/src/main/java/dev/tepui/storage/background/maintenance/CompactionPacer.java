@@ -8,6 +8,7 @@ import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
  * Keeps the store's flushes and compactions within the background budget. They get half of it, and exponentially more
  * as they fall behind, so that writes never stall because of this limit.
  */
-public final class CompactionPacer implements AutoCloseable {
+public final class CompactionPacer implements Worker {
     private static final long PERIOD_MILLIS = 200;
     private static final double BYTES_PER_CPU_SECOND = Pacer.BYTES_PER_MICRO * 1e6;
     private static final double SHARE = 0.5;
@@ -34,7 +35,6 @@ public final class CompactionPacer implements AutoCloseable {
     private long writtenBytes;
     private double factor = Double.POSITIVE_INFINITY;
 
-    /** Creates the task; {@link #start} starts it. */
     public CompactionPacer(Compactions compactions, Supplier<Disk> disk, BackgroundRunner runner) {
         this.compactions = compactions;
         this.disk = disk;
@@ -50,7 +50,7 @@ public final class CompactionPacer implements AutoCloseable {
                         : CompletableFuture.completedFuture(null));
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }

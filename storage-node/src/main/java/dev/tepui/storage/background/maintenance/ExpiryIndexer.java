@@ -11,7 +11,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Expiry;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ExpiryState;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
@@ -19,6 +19,7 @@ import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,7 @@ import java.util.function.Supplier;
  * never blocked. A write between the page and the command is indexed correctly, because the group maintains its index
  * itself as soon as it knows the TTL setting.
  */
-public final class ExpiryIndexer {
+public final class ExpiryIndexer implements Worker {
     /**
      * At most ten pages per second and group: on the order of ten thousand items per second in total, which clients
      * hardly notice.
@@ -79,12 +80,12 @@ public final class ExpiryIndexer {
         this.task = new PeriodicTask("ttl-indexing", PERIOD_MILLIS, runner, this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }
@@ -155,7 +156,7 @@ public final class ExpiryIndexer {
                     .map(codec::positionOf)
                     .toList();
             // Earlier versions do not support this field, and do not split groups.
-            Bytes after = catalogue.get().poolVersion() >= PoolVersion.SPLITS ? through : null;
+            Bytes after = catalogue.get().supports(PoolFeature.SPLITS) ? through : null;
             Command index =
                     new Command.IndexExpiries(table.number(), state.version(), positions, page.lastKey(), after);
             long cost = Costs.ofWrite(page.items().size(), page.scannedBytes());

@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.Worker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,7 +36,7 @@ import java.util.stream.IntStream;
  * command is applied. Leaders of different terms may therefore sweep concurrently, and an item whose expiry was just
  * extended is kept.
  */
-public final class ExpirySweeper {
+public final class ExpirySweeper implements Worker {
     private static final long PERIOD_MILLIS = 1_000;
 
     /** With more tables than this, one without expired items is searched less often than every second. */
@@ -111,7 +112,6 @@ public final class ExpirySweeper {
     private final Map<Integer, Long> lags = new ConcurrentHashMap<>();
     private int turn;
 
-    /** Creates the worker; {@link #start} starts it. */
     public ExpirySweeper(Parts parts) {
         this.parts = parts;
         this.expiring = new CatalogueView<>(parts.catalogue(), Catalogue::expiringTables);
@@ -119,12 +119,12 @@ public final class ExpirySweeper {
         this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, parts.runner(), this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }

@@ -9,6 +9,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>The mover is stateless. Every step is derived from the placement and the group's voters, so a new leader can
  * resume after a failover. It makes one change per group at a time. Thread-safe.
  */
-public final class GroupMover {
+public final class GroupMover implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMover.class);
     private static final long PERIOD_MILLIS = 500;
 
@@ -44,19 +45,18 @@ public final class GroupMover {
     private final Parts parts;
     private final PeriodicTask task;
 
-    /** Creates the worker; {@link #start} starts it. */
     public GroupMover(Parts parts) {
         this.parts = parts;
         this.task = PeriodicTask.of("group-moves", PERIOD_MILLIS, parts.scheduler(), this::round)
                 .withLongRuns();
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops scheduling new rounds. */
+    @Override
     public void close() {
 
         task.close();

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
  * is much busier than the others ({@link RebalancePlanner}). In a new catalogue, it first records the initial
  * placement.
  */
-public final class GroupRebalancer {
+public final class GroupRebalancer implements Worker {
     private static final long PERIOD_MILLIS = 500;
 
     /** A move copies a group in every zone; this limit keeps the impact on clients low. */
@@ -41,18 +42,17 @@ public final class GroupRebalancer {
     private final Parts parts;
     private final PeriodicTask task;
 
-    /** Creates the worker; {@link #start} starts it. */
     public GroupRebalancer(Parts parts) {
         this.parts = parts;
         this.task = new PeriodicTask("group-balancing", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }

@@ -4,11 +4,12 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Checks once a minute whether a group that this node leads is overloaded or too large, and if so plans its split in
  * the catalogue ({@link SplitPolicy}). {@link SplitCoordinator} performs the split.
  */
-public final class HotGroupDetector {
+public final class HotGroupDetector implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(HotGroupDetector.class);
     private static final long PERIOD_MILLIS = 60_000;
 
@@ -54,18 +55,17 @@ public final class HotGroupDetector {
     private Map<Integer, Long> applyingNanos = Map.of();
     private long polledAtMillis;
 
-    /** Creates the worker; {@link #start} starts it. */
     public HotGroupDetector(Parts parts) {
         this.parts = parts;
         this.task = new PeriodicTask("hot-group-detection", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }
@@ -94,7 +94,7 @@ public final class HotGroupDetector {
 
     private Optional<PlannedSplit> splitIfNeeded(int group, double busy) {
         Placement placement = parts.placements().get();
-        if (group >= placement.layout().count() || parts.placements().poolVersion() < PoolVersion.SPLITS) {
+        if (group >= placement.layout().count() || !parts.placements().supports(PoolFeature.SPLITS)) {
             return Optional.empty();
         }
         GroupLoad load = new GroupLoad(busy, parts.writtenHashes().apply(group));

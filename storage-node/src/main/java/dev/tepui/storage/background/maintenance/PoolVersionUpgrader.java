@@ -12,6 +12,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Worker;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>A member that is downgraded between its response and the version change stops its catalogue replica, and starts
  * only with a binary that supports the version. The same applies to every member that is downgraded later.
  */
-public final class PoolVersionUpgrader {
+public final class PoolVersionUpgrader implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(PoolVersionUpgrader.class);
 
     private static final long PERIOD_MILLIS = 500;
@@ -54,18 +55,17 @@ public final class PoolVersionUpgrader {
     private final PeriodicTask task;
     private volatile List<String> keptBackBy = List.of();
 
-    /** Creates the worker; {@link #start} starts it. */
     public PoolVersionUpgrader(Parts parts) {
         this.parts = parts;
         this.task = new PeriodicTask("pool-version-upgrade", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }

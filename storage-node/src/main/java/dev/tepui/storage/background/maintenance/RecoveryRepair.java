@@ -12,6 +12,7 @@ import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Makes the catalogue and the groups agree again after a forced recovery, on the catalogue's leader. It keeps no state,
  * so a new leader starts over. {@link RepairPlan} decides the steps.
  */
-public final class RecoveryRepair {
+public final class RecoveryRepair implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryRepair.class);
     private static final long PERIOD_MILLIS = 500;
     private static final CompletionStage<Void> DONE = CompletableFuture.completedFuture(null);
@@ -38,11 +39,13 @@ public final class RecoveryRepair {
     }
 
     /** Schedules the task. */
+    @Override
     public void start() {
         task.start();
     }
 
     /** Begins no further run. */
+    @Override
     public void close() {
         task.close();
     }

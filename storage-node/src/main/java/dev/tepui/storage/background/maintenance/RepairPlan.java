@@ -2,7 +2,6 @@ package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Backup;
-import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.changelog.Capture;
@@ -69,7 +68,7 @@ final class RepairPlan {
                 .forEach(backup -> steps.add(inCatalogue(new Command.RemoveBackup(backup.id()))));
         catalogue.jobs().values().stream()
                 .filter(job -> job.status() == Job.Status.RUNNING
-                        && (job.work().table() != 0 || job.work() instanceof BulkPut))
+                        && (job.work().table() != 0 || job.work().writesLikeAClient()))
                 .forEach(job -> steps.add(inCatalogue(new Command.FinishJob(job.id(), INTERRUPTED, nowMillis))));
         return steps;
     }

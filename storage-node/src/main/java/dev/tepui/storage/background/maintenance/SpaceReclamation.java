@@ -4,12 +4,13 @@ import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Reclaims the disk space of deleted data on this member, on a dedicated thread. */
-public final class SpaceReclamation implements AutoCloseable {
+public final class SpaceReclamation implements Worker {
     private static final long PERIOD_MILLIS = 2_000;
 
     /** Delay between two steps, during which the free space is measured again. */
@@ -18,7 +19,6 @@ public final class SpaceReclamation implements AutoCloseable {
     private final PeriodicTask task;
     private volatile boolean busy;
 
-    /** Creates the task; {@link #start} starts it. */
     public SpaceReclamation(Store store, Supplier<Disk> disk, BackgroundRunner runner) {
         Executor thread = runner.lane("space-reclamation", 1);
         Runnable step = () -> {
@@ -32,7 +32,7 @@ public final class SpaceReclamation implements AutoCloseable {
                 .withLongRuns();
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }

@@ -7,12 +7,13 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Worker;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>The coordinator is stateless. The plan is stored in the placement and every step is idempotent, so a new leader
  * can resume after a failover. See docs/decisions/splits.md.
  */
-public final class SplitCoordinator {
+public final class SplitCoordinator implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(SplitCoordinator.class);
     private static final long PERIOD_MILLIS = 500;
 
@@ -57,18 +58,17 @@ public final class SplitCoordinator {
     /** Why the catalogue rejected the last plan; null if it accepted it. A rejected plan is resubmitted repeatedly. */
     private volatile String obstacle;
 
-    /** Creates the worker; {@link #start} starts it. */
     public SplitCoordinator(Parts parts) {
         this.parts = parts;
         this.task = new PeriodicTask("group-splitting", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         closed = true;
         task.close();
@@ -87,7 +87,7 @@ public final class SplitCoordinator {
                     .map(leader -> performSplit(leader, planned, placement.plannedChild()))
                     .orElseGet(SplitCoordinator::nothing);
         }
-        if (parts.placements().poolVersion() < PoolVersion.SPLITS) {
+        if (!parts.placements().supports(PoolFeature.SPLITS)) {
             return nothing();
         }
         return SplitPolicy.forCells(placement)

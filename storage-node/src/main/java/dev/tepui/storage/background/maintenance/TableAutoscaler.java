@@ -17,6 +17,7 @@ import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * {@link ScalingDecision} within bounds that scheduled actions can change. Its actions are recorded only in the
  * scalable target, so a new leader can resume after a failover.
  */
-public final class TableAutoscaler {
+public final class TableAutoscaler implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(TableAutoscaler.class);
     private static final long PERIOD_MILLIS = 10_000;
     private static final double MINUTE_SECONDS = 60;
@@ -84,18 +85,17 @@ public final class TableAutoscaler {
      */
     private final Map<ScalableDimension, Provisioned> provisioned = new ConcurrentHashMap<>();
 
-    /** Creates the worker; {@link #start} starts it. */
     public TableAutoscaler(Parts parts) {
         this.parts = parts;
         this.task = new PeriodicTask("table-autoscaling", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }

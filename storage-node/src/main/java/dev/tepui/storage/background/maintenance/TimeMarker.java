@@ -3,10 +3,12 @@ package dev.tepui.storage.background.maintenance;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
  * so that every change is ordered before or after that second. Leaders of different terms may do so concurrently,
  * because a group's time never goes back.
  */
-public final class TimeMarker {
+public final class TimeMarker implements Worker {
     private static final long SECOND_MILLIS = 1_000;
 
     /**
@@ -49,7 +51,6 @@ public final class TimeMarker {
     private boolean archiving;
     private long lastRunMillis;
 
-    /** Creates the worker; {@link #start} starts it. */
     public TimeMarker(Parts parts) {
         this.parts = parts;
         this.hasArchives = new CatalogueView<>(
@@ -60,12 +61,12 @@ public final class TimeMarker {
                 .withDelay(this::delayMillis);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.startAfter(0);
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }
@@ -84,7 +85,7 @@ public final class TimeMarker {
 
     private boolean refreshAndCheckEnabled() {
         archiving = hasArchives.get();
-        return archiving && parts.poolVersion().isAtLeast(PoolVersion.BACKUPS);
+        return archiving && parts.poolVersion().supports(PoolFeature.BACKUPS);
     }
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */

@@ -8,6 +8,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.transaction.DecisionBroadcaster;
+import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * participants again. Candidates are read from a replica and may be stale, and leaders of different terms may run
  * concurrently; both are safe, because querying a finished transaction changes nothing.
  */
-public final class TransactionRecovery {
+public final class TransactionRecovery implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRecovery.class);
     private static final long PERIOD_MILLIS = 500;
 
@@ -67,12 +68,12 @@ public final class TransactionRecovery {
         this.task = PeriodicTask.of("transaction-recovery", PERIOD_MILLIS, scheduler, this::round);
     }
 
-    /** Starts the task. */
+    @Override
     public void start() {
         task.start();
     }
 
-    /** Stops the task. */
+    @Override
     public void close() {
         task.close();
     }

@@ -5,6 +5,7 @@ import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * others. Every member does this for its own replicas. Only a starting member waits for the load, and only briefly.
  * HNSW indexes are built on a separate thread, and nothing waits for them. They are saved periodically and at shutdown.
  */
-public final class VectorLoader implements AutoCloseable {
+public final class VectorLoader implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(VectorLoader.class);
 
     /** A slow poll is enough: a new index has no vectors to load, and those of a deleted index do no harm. */
@@ -38,7 +39,6 @@ public final class VectorLoader implements AutoCloseable {
     private final PeriodicTask building;
     private final PeriodicTask saving;
 
-    /** Creates the worker; {@link #start} starts it. */
     public VectorLoader(LocalVectors vectors, BackgroundRunner runner) {
         this.vectors = vectors;
         this.runner = runner;
@@ -65,7 +65,7 @@ public final class VectorLoader implements AutoCloseable {
                 .withRetryDelay(SAVE_RETRY_MILLIS);
     }
 
-    /** Starts loading. */
+    @Override
     public void start() {
         loading.start();
         building.start();

@@ -2,13 +2,13 @@ package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.ExponentialBackoff;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** The retries of one activity: when the next attempt is due, and what the status shows meanwhile. Thread-safe. */
 final class Backoff {
-    private static final long PAUSE_MIN_MILLIS = 50;
-    private static final long PAUSE_MAX_MILLIS = 5_000;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(50, 5_000);
 
     /** A transient failure is reported only if it lasts this long. */
     private static final long REPORT_AFTER_MILLIS = 2_000;
@@ -27,8 +27,7 @@ final class Backoff {
 
     /** Returns the pause after a number of earlier failures. It has jitter, so that retries spread out. */
     static long pauseMillis(int failures, RandomGenerator random) {
-        long most = Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(failures, 10));
-        return random.nextLong(most / 2, most + 1);
+        return BACKOFF.withEqualJitter(failures, random.nextDouble());
     }
 
     synchronized void failed(RuntimeException failure) {

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.KeyCodec;
+import dev.tepui.storage.model.expression.Comparison;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.pool.placement.Groups;
@@ -85,8 +86,8 @@ record ForeignWriteDetector(Groups groups, BackgroundRunner runner, Transfer tra
                 SourceChange change = chunk.get(i);
                 Bytes position = transfer.keys().position(change.key());
                 Item item = source.get(position);
-                if (!ItemEquality.equal(item, target.get(i))) {
-                    differences.add(new Difference(position, change, ItemEquality.equal(item, change.newImage())));
+                if (!Comparison.equalItems(item, target.get(i))) {
+                    differences.add(new Difference(position, change, Comparison.equalItems(item, change.newImage())));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.migration;
 
+import dev.tepui.storage.model.expression.Comparison;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.pool.migration.MigrationWrite;
@@ -42,7 +43,7 @@ record ItemRepair(Transfer transfer, Workers workers) {
             List<MigrationWrite> writes = new ArrayList<>();
             for (int i = 0; i < keys.size(); i++) {
                 Item wanted = source.get(chunk.get(i).position());
-                if (!ItemEquality.equal(wanted, target.get(i))) {
+                if (!Comparison.equalItems(wanted, target.get(i))) {
                     differing.add(chunk.get(i).position());
                     writes.add(
                             wanted == null

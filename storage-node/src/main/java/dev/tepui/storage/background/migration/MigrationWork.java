@@ -17,6 +17,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.migration.Migrations;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.Worker;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
  * Runs every migration while this node leads the catalogue, and provides the consumers for reverse replication, which
  * the leaders of the data groups run. Thread-safe.
  */
-public final class MigrationWork implements AutoCloseable {
+public final class MigrationWork implements Worker {
     static final String TASK = "migration";
     static final long PERIOD_MILLIS = 100;
 
@@ -67,7 +68,6 @@ public final class MigrationWork implements AutoCloseable {
     private boolean wasLeader;
     private boolean closed;
 
-    /** Creates the work; {@link #start} starts it. */
     public MigrationWork(PoolMember pool, BackgroundRunner runner, Parts parts) {
         LongSupplier clock = pool.clock()::timestampMillis;
         this.context = new MigrationContext(
@@ -94,6 +94,7 @@ public final class MigrationWork implements AutoCloseable {
     }
 
     /** Starts the task that starts and stops the runners. */
+    @Override
     public void start() {
         task.start();
     }

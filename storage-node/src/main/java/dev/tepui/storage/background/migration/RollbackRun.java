@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.migration.source.SourceTable;
+import dev.tepui.storage.model.expression.Comparison;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.table.Table;
@@ -62,7 +63,7 @@ final class RollbackRun {
         List<Item> deletedKeys = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             Item item = wanted.get(i);
-            if (!ItemEquality.equal(item, present.get(transfer.keys().position(keys.get(i))))) {
+            if (!Comparison.equalItems(item, present.get(transfer.keys().position(keys.get(i))))) {
                 (item == null ? deletedKeys : puts).add(item == null ? keys.get(i) : item);
             }
         }

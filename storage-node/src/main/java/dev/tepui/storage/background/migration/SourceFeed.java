@@ -9,7 +9,7 @@ import dev.tepui.storage.background.migration.source.StreamFollower;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.model.migration.MigrationSpec;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.json.JsonText;
 import java.nio.charset.StandardCharsets;
@@ -149,7 +149,7 @@ final class SourceFeed implements AutoCloseable {
                 .toList();
         keys.forEach(
                 key -> LOG.warn("a table lacks a write to its migration's source table={} key={}", table.name(), key));
-        boolean storesKeys = context.tables().current().poolVersion() >= PoolVersion.WRITE_TRACKING;
+        boolean storesKeys = context.tables().current().supports(PoolFeature.CUTOVER_TRACKING);
         recorder.update(state -> state.withUnapplied(unapplied.size(), storesKeys ? keys : List.of()));
         recordLast(unapplied);
     }

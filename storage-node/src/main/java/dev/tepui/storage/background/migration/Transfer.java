@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.migration.source.SourceChange;
+import dev.tepui.storage.model.expression.Comparison;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ record Transfer(
             List<Item> present =
                     target.get(chunk.stream().map(SourceChange::key).toList());
             for (int i = 0; i < chunk.size(); i++) {
-                if (!ItemEquality.equal(chunk.get(i).newImage(), present.get(i))) {
+                if (!Comparison.equalItems(chunk.get(i).newImage(), present.get(i))) {
                     differing.add(chunk.get(i));
                 }
             }

@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.migration.ItemRepair.Suspect;
+import dev.tepui.storage.model.expression.Comparison;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ final class VerificationRun {
             for (List<Item> chunk : Chunks.forReads(items, Chunks::sizeOf)) {
                 List<Item> present = transfer.target().get(chunk);
                 for (int i = 0; i < chunk.size(); i++) {
-                    if (!ItemEquality.equal(chunk.get(i), present.get(i))) {
+                    if (!Comparison.equalItems(chunk.get(i), present.get(i))) {
                         suspects.add(suspect(chunk.get(i)));
                     }
                 }

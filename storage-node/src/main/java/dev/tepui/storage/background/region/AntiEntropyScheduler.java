@@ -5,7 +5,7 @@ import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.TombstoneWatermark;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
@@ -136,9 +136,8 @@ public final class AntiEntropyScheduler implements AutoCloseable {
         int version = parts.tables().current().poolVersion();
         Set<String> withDigests = ready.stream()
                 .map(TableReplica::region)
-                .filter(region ->
-                        Math.min(version, parts.peerVersions().apply(region).orElse(0))
-                                >= PoolVersion.DISASTER_RECOVERY)
+                .filter(region -> PoolFeature.REGION_DIGESTS.isIn(
+                        Math.min(version, parts.peerVersions().apply(region).orElse(0))))
                 .collect(Collectors.toSet());
         AntiEntropyRun.Parts with = new AntiEntropyRun.Parts(parts.groups(), parts.link(), waiter, withDigests);
         Map<String, Long> missing = new AntiEntropyRun(with, table, beforeMillis).run(ready);

@@ -8,7 +8,7 @@ import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.table.LocalIndexes;
@@ -79,7 +79,7 @@ public final class InboundItemRouter {
         KeyCodec codec = KeyCodec.of(table);
         long latest = parts.poolMillis().get().orElse(Long.MAX_VALUE - RegionConsumer.AHEAD_MAX_MILLIS)
                 + RegionConsumer.AHEAD_MAX_MILLIS;
-        boolean recordsOrigin = parts.catalogue().get().poolVersion() >= PoolVersion.DISASTER_RECOVERY;
+        boolean recordsOrigin = parts.catalogue().get().supports(PoolFeature.LOCAL_SINKS);
         List<ArrivedItem> items = new ArrayList<>(versions.size());
         for (RegionalItem version : versions) {
             KeyCodec.Key key = codec.place(version.key());

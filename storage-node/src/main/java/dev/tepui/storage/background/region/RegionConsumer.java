@@ -16,6 +16,7 @@ import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.region.AsyncSemaphore;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
+import dev.tepui.storage.task.ExponentialBackoff;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,9 +46,7 @@ final class RegionConsumer implements ChangeConsumer {
     private static final int PARTS_MAX = 8;
 
     /** Short enough that a restored link is used again within seconds. */
-    private static final long PAUSE_MAX_MILLIS = 3_000;
-
-    private static final long PAUSE_MIN_MILLIS = 50;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(50, 3_000);
 
     private final RegionConsumers.Parts parts;
     private final AsyncSemaphore permits;
@@ -228,8 +227,7 @@ final class RegionConsumer implements ChangeConsumer {
     }
 
     private NotDeliveredException notDelivered(String reason, ChangeBatch batch, int changesMax) {
-        long most = Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(batch.failures(), 10));
-        long pause = most / 2 + (long) (most / 2 * parts.random().nextDouble());
+        long pause = BACKOFF.withEqualJitter(batch.failures(), parts.random().nextDouble());
         return new NotDeliveredException(reason, new Again(pause, changesMax, batch.failures() + 1));
     }
 

@@ -5,7 +5,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.RegionRequest;
@@ -129,7 +129,7 @@ public final class RegionPeerPoller {
 
     private CompletionStage<Void> round() {
         Catalogue catalogue = parts.tables().current();
-        if (!parts.leads().getAsBoolean() || catalogue.poolVersion() < PoolVersion.REGIONS) {
+        if (!parts.leads().getAsBoolean() || !catalogue.supports(PoolFeature.GLOBAL_TABLES)) {
             peerStates.clear();
             leavingSince.clear();
             return CompletableFuture.completedFuture(null);

@@ -3,7 +3,7 @@ package dev.tepui.storage.background.region;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.AntiEntropyQuery;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
@@ -81,8 +81,8 @@ public final class RegionRequestHandler implements RegionHost {
 
     private CompletionStage<RegionRequest.Outcome> asked(String region, RegionRequest demand, Attempt attemptOrNull) {
         return parts.tables().latest().thenCompose(catalogue -> {
-            if (catalogue.poolVersion() < PoolVersion.REGIONS) {
-                return rejected(Kind.VALIDATION, ReplicaErrors.BEING_UPGRADED);
+            if (!catalogue.supports(PoolFeature.GLOBAL_TABLES)) {
+                return rejected(Kind.VALIDATION, PoolFeature.GLOBAL_TABLES.rejection());
             }
             Table table = catalogue.get(demand.table());
             return switch (demand) {
@@ -90,7 +90,7 @@ public final class RegionRequestHandler implements RegionHost {
                 case RegionRequest.Name name -> nameAfterReplication(region, name, table, attemptOrNull);
                 case RegionRequest.Delete ignored -> delete(region, table, attemptOrNull);
                 case RegionRequest.Fenced(var fenced, var fence) -> {
-                    Fence known = catalogue.poolVersion() >= PoolVersion.SAFEGUARDS ? fence : null;
+                    Fence known = catalogue.supports(PoolFeature.FENCES) ? fence : null;
                     yield parts.tables()
                             .raise(known)
                             .thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(known)));

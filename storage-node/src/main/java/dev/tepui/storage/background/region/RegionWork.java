@@ -10,6 +10,7 @@ import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.region.RegionHost;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.task.Worker;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
  * Creates, starts and stops a node's tasks for global tables, and provides its handlers for requests from other
  * regions.
  */
-public final class RegionWork {
+public final class RegionWork implements Worker {
     /**
      * The dependencies other than the pool.
      *
@@ -118,14 +119,14 @@ public final class RegionWork {
         return arriving.take(region, batch);
     }
 
-    /** Starts all tasks. */
+    @Override
     public void start() {
         peerPoller.start();
         comparisons.start();
         backlogLimiter.start();
     }
 
-    /** Stops all tasks. */
+    @Override
     public void close() {
         peerPoller.close();
         comparisons.close();

@@ -3,7 +3,7 @@ package dev.tepui.storage.background.region;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionHandshake.Link;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.SharedRestore;
@@ -105,7 +105,7 @@ record RegionalRestores(String here, Catalogue catalogue, Map<String, List<Share
                     staged.generation().isRequestedHere() ? lead(staged, table, others) : follow(staged, table, others);
             return Optional.ofNullable(action).map(due -> new Command.AdvanceRestore(staged.number(), due, nowMillis));
         }
-        if (catalogue.poolVersion() < PoolVersion.DISASTER_RECOVERY) {
+        if (!catalogue.supports(PoolFeature.RESTORE_IN_PLACE)) {
             return Optional.empty();
         }
         return others.entrySet().stream()

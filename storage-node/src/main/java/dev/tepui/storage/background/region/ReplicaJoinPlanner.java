@@ -1,6 +1,6 @@
 package dev.tepui.storage.background.region;
 
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionHandshake.Link;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.TombstoneWatermark;
@@ -199,7 +199,7 @@ record ReplicaJoinPlanner(
         }
         if (hasFirstItems()
                 && !present().isFilled()
-                && others.get(region).poolVersion() < PoolVersion.DISASTER_RECOVERY) {
+                && !PoolFeature.RESTORE_IN_PLACE.isIn(others.get(region).poolVersion())) {
             // An earlier release joins a restored table without checking that its own table is still empty.
             return alone(
                     region,

@@ -1,7 +1,7 @@
 package dev.tepui.storage.background.region;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.VersionTimestamp;
@@ -151,7 +151,7 @@ public final class SharedSettingsSync {
         try {
             TableDefinition reported =
                     parts.definitions().get().read(there.settings().definition().getBytes(StandardCharsets.UTF_8));
-            boolean knowsVectors = parts.catalogue().get().poolVersion() >= PoolVersion.VECTORS;
+            boolean knowsVectors = parts.catalogue().get().supports(PoolFeature.VECTOR_INDEXES);
             return knowsVectors || reported.vectorIndexes().isEmpty()
                     ? SharedSettings.of(reported.ofExisting()
                             .withVectorIndexes(knowsVectors ? reported.options().vectorIndexes() : null))
@@ -167,7 +167,7 @@ public final class SharedSettingsSync {
 
     /** The table's replication state after merging the settings that the other regions announce. */
     TableReplicas latest(String tableId, TableReplicas replicas, Map<String, RemoteReplicaView> others) {
-        if (replicas.settings() == null || parts.catalogue().get().poolVersion() < PoolVersion.DISASTER_RECOVERY) {
+        if (replicas.settings() == null || !parts.catalogue().get().supports(PoolFeature.VERSIONED_SETTINGS)) {
             return latestAsAWhole(replicas, others);
         }
         Settings merged = replicas.settings().versioned();

@@ -3,6 +3,7 @@ package dev.tepui.storage.background.sink;
 import dev.tepui.storage.background.delivery.NotDeliveredException.Again;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.table.StreamSink;
+import dev.tepui.storage.task.ExponentialBackoff;
 
 /**
  * Decides how to continue after a failed delivery to a sink. Immutable and pure.
@@ -12,10 +13,8 @@ import dev.tepui.storage.model.table.StreamSink;
  * function error is treated likewise, unless the sink bisects those too.
  */
 sealed interface RetryDecision {
-    /** The backoff doubles from the minimum to the maximum. */
-    long PAUSE_MIN_MILLIS = 100;
-
-    long PAUSE_MAX_MILLIS = 30_000;
+    /** The delays between two attempts. */
+    ExponentialBackoff BACKOFF = new ExponentialBackoff(100, 30_000);
 
     /** Send the events to the dead-letter target. */
     record Abort() implements RetryDecision {}
@@ -51,7 +50,6 @@ sealed interface RetryDecision {
 
     /** Returns the backoff after the given number of failures. */
     static long pauseMillis(int failures, double jitter) {
-        long most = Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(failures, 20));
-        return most / 2 + (long) (most / 2 * jitter);
+        return BACKOFF.withEqualJitter(failures, jitter);
     }
 }

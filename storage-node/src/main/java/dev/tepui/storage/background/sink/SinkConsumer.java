@@ -88,7 +88,7 @@ final class SinkConsumer implements ChangeConsumer {
                 ? lanes.deliver(batch)
                 : CompletableFuture.failedFuture(new NotDeliveredException(
                         Lane.NOT_LEADER.reason(),
-                        new NotDeliveredException.Again(RetryDecision.PAUSE_MIN_MILLIS, changesMax(), 0)));
+                        new NotDeliveredException.Again(RetryDecision.BACKOFF.minMillis(), changesMax(), 0)));
     }
 
     @Override

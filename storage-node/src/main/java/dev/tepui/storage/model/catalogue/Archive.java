@@ -2,7 +2,7 @@ package dev.tepui.storage.model.catalogue;
 
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.List;
 
 /**
@@ -35,7 +35,7 @@ public record Archive(String pool, String table, String name, GroupLayout layout
 
     /** The archive as a pool of that version may store it: members of earlier versions cannot read ends. */
     public Archive storableIn(int poolVersion) {
-        return poolVersion >= PoolVersion.SAFEGUARDS ? this : endingAt(List.of());
+        return PoolFeature.ARCHIVE_BOUNDS.isIn(poolVersion) ? this : endingAt(List.of());
     }
 
     /** The number of parts in which it can be read, one per group. */

@@ -1,7 +1,7 @@
 package dev.tepui.storage.model.catalogue;
 
 import dev.tepui.storage.model.changelog.Position;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import java.util.List;
 import java.util.Locale;
@@ -123,9 +123,11 @@ public record Backup(
 
     /** The backup as a pool of that version may store it: members of earlier versions cannot read all its fields. */
     public Backup storableIn(int poolVersion) {
-        RecoveryWindow storable = poolVersion >= PoolVersion.DISASTER_RECOVERY ? window : null;
+        RecoveryWindow storable = PoolFeature.DISASTER_RECOVERY.isIn(poolVersion) ? window : null;
         Backup readable = with(archive.storableIn(poolVersion), items, bytes, resource, storable);
-        return status == Status.DAMAGED && poolVersion < PoolVersion.WRITE_TRACKING ? readable.marked(false) : readable;
+        return status == Status.DAMAGED && !PoolFeature.DAMAGED_BACKUPS.isIn(poolVersion)
+                ? readable.marked(false)
+                : readable;
     }
 
     /** The same completed backup as DAMAGED or as AVAILABLE. */

@@ -53,6 +53,11 @@ public record BulkPut(
         return running(catalogue).stream().anyMatch(put -> put.tableId.equals(table.id()));
     }
 
+    @Override
+    public boolean writesLikeAClient() {
+        return true;
+    }
+
     /** Returns the job's table, or null if it has been deleted or replaced by a restore in place. */
     public Table tableIn(Catalogue catalogue) {
         Table table = catalogue.get(tableName);

@@ -1,6 +1,7 @@
 package dev.tepui.storage.model.catalogue;
 
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.ScalableTarget;
@@ -214,5 +215,10 @@ public record Catalogue(
                 .filter(job -> job.work().table() == table.number())
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Whether all members support the feature. */
+    public boolean supports(PoolFeature feature) {
+        return feature.isIn(poolVersion);
     }
 }

@@ -92,6 +92,11 @@ public record Job(
         default int table() {
             return 0;
         }
+
+        /** Whether the job writes to a table that is in use, as a client does. It then follows splits. */
+        default boolean writesLikeAClient() {
+            return false;
+        }
     }
 
     /** Whether no part is left to do. */

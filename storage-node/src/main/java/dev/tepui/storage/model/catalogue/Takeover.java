@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.catalogue;
 
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public record Takeover(
     public static Takeover of(Catalogue catalogue) {
         int version = catalogue.poolVersion();
         boolean isNew = catalogue.tables().isEmpty()
-                && (version == PoolVersion.FIRST || version >= PoolVersion.DISASTER_RECOVERY);
+                && (version == PoolVersion.FIRST || PoolFeature.DISASTER_RECOVERY.isIn(version));
         return catalogue.takeover().revision() > 0 || isNew ? catalogue.takeover() : NONE.found(List.of(), List.of());
     }
 

@@ -39,7 +39,13 @@ public sealed interface ChangeLogCommands permits Command {
     record TrimChanges(int table, Position upTo) implements OfChangeLog {}
 
     /** Records that all changes up to a position have been delivered to the consumer of a capture. */
-    record PassChanges(int table, String capture, Position upTo) implements OfChangeLog {}
+    record PassChanges(int table, String capture, Position upTo) implements OfChangeLog {
+        /** A new leader may be repeating these changes, and nothing may overtake or trim them meanwhile. */
+        @Override
+        public boolean isForwardable() {
+            return false;
+        }
+    }
 
     /** Records why delivery to a capture's consumer fails, in human-readable form, until the next delivery. */
     record NoteFailure(int table, String capture, String reason) implements OfChangeLog {}

@@ -52,4 +52,9 @@ public sealed interface Command
         MigrationGate gate = migrationOrNull == null ? null : migrationOrNull.gate();
         return gate == null ? capture : new GateTable(capture, gate, migrationOrNull.recovering());
     }
+
+    /** Whether a member that does not lead the group may send this command to the leader. */
+    default boolean isForwardable() {
+        return true;
+    }
 }

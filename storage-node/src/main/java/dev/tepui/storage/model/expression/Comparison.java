@@ -2,11 +2,13 @@ package dev.tepui.storage.model.expression;
 
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.item.SetOrder;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /** Compares attribute values: numbers by value, strings by their UTF-8 bytes, and sets regardless of order. Pure. */
 public final class Comparison {
@@ -19,12 +21,19 @@ public final class Comparison {
     public static boolean equal(AttributeValue left, AttributeValue right) {
         return switch (left) {
             case AttributeValue.SS(var a) -> right instanceof AttributeValue.SS(var b) && sameElements(a, b);
-            case AttributeValue.NS(var a) -> right instanceof AttributeValue.NS(var b) && sameElements(a, b);
+            case AttributeValue.N(var a) -> right instanceof AttributeValue.N(var b) && a.compareTo(b) == 0;
+            case AttributeValue.NS(var a) ->
+                right instanceof AttributeValue.NS(var b) && a.size() == b.size() && new TreeSet<>(a).containsAll(b);
             case AttributeValue.BS(var a) -> right instanceof AttributeValue.BS(var b) && sameElements(a, b);
             case AttributeValue.M(var a) -> right instanceof AttributeValue.M(var b) && sameEntries(a, b);
             case AttributeValue.L(var a) -> right instanceof AttributeValue.L(var b) && sameList(a, b);
             case AttributeValue scalar -> scalar.equals(right);
         };
+    }
+
+    /** Whether two items have equal attributes. Null stands for an absent item. */
+    public static boolean equalItems(Item left, Item right) {
+        return left == null || right == null ? left == right : sameEntries(left.attributes(), right.attributes());
     }
 
     /** Whether two values are of one type that has an order: S, N or B. */

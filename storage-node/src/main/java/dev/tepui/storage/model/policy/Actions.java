@@ -25,7 +25,7 @@ final class Actions {
             UpdateKinesisStreamingDestination UpdateTable UpdateTableReplicaAutoScaling UpdateTimeToLive
             WriteDataForReplication""".split("\\s+"));
 
-    /** Members accept these from {@code PoolVersion.BULK_OPERATIONS} on. Earlier releases reject them as misspelt. */
+    /** Members accept these from {@code PoolFeature.EXTENDED_POLICIES} on. Earlier releases reject them as misspelt. */
     private static final List<String> LATER = List.of(
             "BulkPutItems",
             "CancelBulkOperation",

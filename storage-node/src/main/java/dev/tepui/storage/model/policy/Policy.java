@@ -2,7 +2,7 @@ package dev.tepui.storage.model.policy;
 
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.policy.Principals.Reach;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,7 +45,7 @@ public final class Policy {
 
     /** Whether every member of a pool with that version can parse the policy. One that cannot denies all requests. */
     public boolean isSupportedBy(int poolVersion) {
-        return poolVersion >= PoolVersion.BULK_OPERATIONS || (!testsTags && laterAction == null);
+        return PoolFeature.EXTENDED_POLICIES.isIn(poolVersion) || (!testsTags && laterAction == null);
     }
 
     /**

@@ -8,10 +8,6 @@ import java.util.stream.Stream;
 
 /** Looks up and changes the Contributor Insights settings in a table definition. Pure. */
 public final class InsightsSettings {
-    /** The error during a rolling upgrade. */
-    public static final String NEEDS_UPGRADE =
-            "Contributor Insights becomes available when all members of the pool have been upgraded";
-
     private InsightsSettings() {}
 
     /** Returns the setting of the table or of an index; null if Contributor Insights was never enabled for it. */

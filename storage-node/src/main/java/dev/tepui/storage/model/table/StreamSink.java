@@ -30,7 +30,7 @@ public record StreamSink(
         this(name, endpoint, batchSize, selection, retryPolicy, Batching.IMMEDIATE, Start.LATEST);
     }
 
-    /** Whether the sink uses a setting that requires {@code PoolVersion.INTEGRATIONS}. */
+    /** Whether the sink uses a setting that requires {@code PoolFeature.SINK_INTEGRATIONS}. */
     public boolean usesIntegrations() {
         return !(endpoint.target() instanceof SinkTarget.Http http
                 && equals(new StreamSink(

@@ -1,7 +1,7 @@
 package dev.tepui.storage.node.admin;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
@@ -40,7 +40,7 @@ final class LimitsJson {
 
     /** Writes both members. */
     static void write(JsonOutput out, Catalogue catalogue) {
-        if (catalogue.poolVersion() < PoolVersion.SPLITS) {
+        if (!catalogue.supports(PoolFeature.QUOTAS)) {
             return;
         }
         out.name("quotas");

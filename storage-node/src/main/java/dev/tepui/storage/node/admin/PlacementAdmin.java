@@ -4,6 +4,7 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
@@ -23,7 +24,7 @@ public record PlacementAdmin(Tables tables, Groups groups, Supplier<Placement> p
     }
 
     private CompletionStage<AdminResponse> split(AdminRequest request) {
-        if (!version.isAtLeast(PoolVersion.SPLITS)) {
+        if (!version.supports(PoolFeature.SPLITS)) {
             return CompletableFuture.completedFuture(
                     AdminResponse.error(409, "Conflict", "some members run a release that cannot split groups"));
         }

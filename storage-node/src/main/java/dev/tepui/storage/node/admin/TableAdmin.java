@@ -3,7 +3,7 @@ package dev.tepui.storage.node.admin;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.SweepSettings;
@@ -116,7 +116,7 @@ public final class TableAdmin {
                 ? null
                 : PolicyJson.problem(
                         definition.options().policies(), tables.current().poolVersion(), true);
-        boolean counts = rejection == null && tables.current().poolVersion() >= PoolVersion.SECURITY;
+        boolean counts = rejection == null && tables.current().supports(PoolFeature.POLICIES);
         return put(counts ? definition : definition.with((ResourcePolicies) null), body, rejection);
     }
 

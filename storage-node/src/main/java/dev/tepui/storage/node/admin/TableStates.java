@@ -6,7 +6,7 @@ import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
@@ -178,7 +178,7 @@ public final class TableStates {
     private CompletionStage<State> state(Table table) {
         String arn = arn(parts.region(), table.name());
         Catalogue known = parts.catalogue().get();
-        List<ScalableTarget> scaling = known.poolVersion() < PoolVersion.SPLITS ? null : known.scalingOf(table);
+        List<ScalableTarget> scaling = !known.supports(PoolFeature.TABLE_AUTOSCALING) ? null : known.scalingOf(table);
         PolicyStatus policies = PolicyStatus.of(table, null, known.poolVersion());
         CompletionStage<TableBackups> backups = TableBackups.of(
                 groups,

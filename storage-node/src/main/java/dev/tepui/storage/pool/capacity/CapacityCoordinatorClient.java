@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.capacity;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.Messenger.NotSentException;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.table.Table;
@@ -69,7 +70,7 @@ public final class CapacityCoordinatorClient implements Consumption {
                     here.respond(question, parts.scheduler().nowMillis()));
         }
         String leader = parts.leader().get();
-        if (leader == null || !parts.poolVersion().isAtLeast(PoolVersion.SPLITS)) {
+        if (leader == null || !parts.poolVersion().supports(PoolFeature.CAPACITY_COORDINATION)) {
             return CompletableFuture.failedFuture(new NotSentException("no capacity coordinator is available"));
         }
         return parts.messenger().send(leader, question.encode(), TIMEOUT).thenApply(Response::decode);

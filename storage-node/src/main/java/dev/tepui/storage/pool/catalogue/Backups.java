@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
@@ -37,9 +38,9 @@ public record Backups(
         if (!hasObjectStore) {
             return "Backups need an object store: set spec.objectStore of the StoragePool";
         }
-        return poolVersion.isAtLeast(PoolVersion.BACKUPS)
+        return poolVersion.supports(PoolFeature.BACKUPS)
                 ? null
-                : "Backups become available when all members of the pool have been upgraded. Please retry later";
+                : PoolFeature.BACKUPS.rejection() + ". Please retry later";
     }
 
     /**
@@ -71,7 +72,7 @@ public record Backups(
 
     /** Deletes a backup. Completes with {@code Reply.BackupIs} of its last state, or with {@code Reply.Rejected}. */
     public CompletionStage<Reply> remove(String id, Attempt attemptOrNull) {
-        if (!poolVersion.isAtLeast(PoolVersion.BACKUPS)) {
+        if (!poolVersion.supports(PoolFeature.BACKUPS)) {
             return CompletableFuture.completedFuture(
                     new Reply.Rejected(Reply.Rejected.Kind.BACKUP_NOT_FOUND, "Backup not found: " + id));
         }

@@ -2,7 +2,7 @@ package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.concurrent.CompletionStage;
 
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 public record FencingTokens(Tables tables, Groups groups) {
     /** Whether all members understand fences. */
     public boolean areAvailable() {
-        return tables.current().poolVersion() >= PoolVersion.SAFEGUARDS;
+        return tables.current().supports(PoolFeature.FENCES);
     }
 
     /** A token that is higher than every token issued before this call. Fails as {@link Groups} does. */

@@ -6,7 +6,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
@@ -52,10 +52,8 @@ record InPlaceRestores(
 
     private static Reply rejection(Catalogue catalogue, String name, String tableId, RestoreSource source) {
         Table table = catalogue.get(name);
-        if (catalogue.poolVersion() < PoolVersion.DISASTER_RECOVERY) {
-            return new Reply.Rejected(
-                    Kind.RESOURCE_IN_USE,
-                    "An in-place restore can start when all members of the pool have been upgraded");
+        if (!catalogue.supports(PoolFeature.RESTORE_IN_PLACE)) {
+            return new Reply.Rejected(Kind.RESOURCE_IN_USE, PoolFeature.RESTORE_IN_PLACE.rejection());
         }
         if (source.importArn() != null) {
             return new Reply.Rejected(Kind.VALIDATION, "A table cannot be restored in place from an import");

@@ -10,7 +10,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
@@ -150,7 +150,7 @@ public final class ReplicatedTables implements Tables {
     public Tables migratedAs(MigrationChange changeOrNull) {
         // Before that version there is no migration to remove.
         boolean isMoot =
-                MigrationChange.REMOVAL.equals(changeOrNull) && current().poolVersion() < PoolVersion.INTEGRATIONS;
+                MigrationChange.REMOVAL.equals(changeOrNull) && !current().supports(PoolFeature.MIGRATION);
         return new ReplicatedTables(this, attempt, scaling, vectorMemoryCheck, pinned, isMoot ? null : changeOrNull);
     }
 
@@ -263,7 +263,7 @@ public final class ReplicatedTables implements Tables {
                         .thenCompose(rejection -> rejection == null
                                 ? rejectionOfItems(present)
                                 : CompletableFuture.completedFuture(rejection)),
-                scaling == null || current().poolVersion() < PoolVersion.SPLITS
+                scaling == null || !current().supports(PoolFeature.TABLE_AUTOSCALING)
                         ? declaration
                         : new Command.DeclareScaledTable(declaration, targets(declaration)));
     }
@@ -274,7 +274,7 @@ public final class ReplicatedTables implements Tables {
                 && migration.spec() != null
                 && presentOrNull != null
                 && presentOrNull.migration() == null;
-        if (!begins || current().poolVersion() < PoolVersion.INTEGRATIONS) {
+        if (!begins || !current().supports(PoolFeature.MIGRATION)) {
             return CompletableFuture.completedFuture(null);
         }
         return new AllGroups(groups)
@@ -314,7 +314,7 @@ public final class ReplicatedTables implements Tables {
      * members support global tables.
      */
     private List<String> otherRegions(TableDefinition definition) {
-        return definition.options().replicas() == null || current().poolVersion() < PoolVersion.REGIONS
+        return definition.options().replicas() == null || !current().supports(PoolFeature.GLOBAL_TABLES)
                 ? null
                 : definition.replicas().stream()
                         .filter(region -> !region.equals(identity.region()))
@@ -359,7 +359,7 @@ public final class ReplicatedTables implements Tables {
         if (rejection != null) {
             return CompletableFuture.completedFuture(rejection);
         }
-        boolean isPinned = pinned != null && current().poolVersion() >= PoolVersion.SAFEGUARDS;
+        boolean isPinned = pinned != null && current().supports(PoolFeature.FENCES);
         return groups.write(
                 Replica.CATALOGUE,
                 isPinned ? new Command.IfTableIs(pinned.name(), pinned.id(), command) : command,
@@ -383,11 +383,10 @@ public final class ReplicatedTables implements Tables {
 
     @Override
     public CompletionStage<Reply> setQuotas(Quotas quotas) {
-        return current().poolVersion() >= PoolVersion.SPLITS
+        return current().supports(PoolFeature.QUOTAS)
                 ? write(new Command.SetQuotas(quotas))
-                : CompletableFuture.completedFuture(new Reply.Rejected(
-                        Reply.Rejected.Kind.RESOURCE_IN_USE,
-                        "Quotas become available when all members of the pool have been upgraded"));
+                : CompletableFuture.completedFuture(
+                        new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, PoolFeature.QUOTAS.rejection()));
     }
 
     @Override

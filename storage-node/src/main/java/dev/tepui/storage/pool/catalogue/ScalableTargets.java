@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.Fence;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
@@ -36,9 +37,9 @@ public record ScalableTargets(Tables tables, Groups groups, PoolVersion poolVers
 
     /** Returns a human-readable reason why targets cannot be changed now, or null if they can. */
     public String unavailableReason() {
-        return poolVersion.isAtLeast(PoolVersion.SPLITS)
+        return poolVersion.supports(PoolFeature.TABLE_AUTOSCALING)
                 ? null
-                : "Auto scaling becomes available when all members of the pool have been upgraded. Please retry later";
+                : PoolFeature.TABLE_AUTOSCALING.rejection() + ". Please retry later";
     }
 
     /** Changes the target of a dimension. Completes with the new target, or with null if it was removed. */

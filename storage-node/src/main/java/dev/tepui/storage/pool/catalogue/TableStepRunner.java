@@ -4,6 +4,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Worker;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>All pending work is recorded in the catalogue and every step is idempotent, so another node starts over after a
  * restart or failover. For the same reason, two leaders of different terms may run a step concurrently.
  */
-public final class TableStepRunner {
+public final class TableStepRunner implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(TableStepRunner.class);
     private static final long PERIOD_MILLIS = 200;
 
@@ -49,7 +50,6 @@ public final class TableStepRunner {
     private final Set<Table> settled = Collections.newSetFromMap(new IdentityHashMap<>());
     private long settledSinceMillis;
 
-    /** Creates the runner; {@link #start} starts it. */
     public TableStepRunner(
             List<TableStep> steps, Supplier<Catalogue> catalogue, BooleanSupplier leading, Scheduler scheduler) {
         this.steps = List.copyOf(steps);
@@ -59,7 +59,7 @@ public final class TableStepRunner {
         this.task = PeriodicTask.of("table-changes", PERIOD_MILLIS, scheduler, this::round);
     }
 
-    /** Starts polling for work. */
+    @Override
     public void start() {
         task.start();
     }
@@ -69,7 +69,7 @@ public final class TableStepRunner {
         task.wake();
     }
 
-    /** Stops polling. */
+    @Override
     public void close() {
         task.close();
     }

@@ -5,7 +5,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,9 +21,8 @@ public record TakeoverUpdater(Groups groups, Supplier<CompletionStage<Catalogue>
     /** Applies a pure change, and retries after a concurrent one. Fails as unavailable before pool version 10. */
     public CompletionStage<Void> update(UnaryOperator<Takeover> change) {
         return latest.get().thenCompose(catalogue -> {
-            if (catalogue.poolVersion() < PoolVersion.DISASTER_RECOVERY) {
-                throw new Groups.UnavailableException(
-                        "Disaster recovery settings become available when all members of the pool have been upgraded");
+            if (!catalogue.supports(PoolFeature.DISASTER_RECOVERY)) {
+                throw new Groups.UnavailableException(PoolFeature.DISASTER_RECOVERY.rejection());
             }
             Takeover before = Takeover.of(catalogue);
             Takeover after = change.apply(before.following(catalogue.tables())).following(catalogue.tables());

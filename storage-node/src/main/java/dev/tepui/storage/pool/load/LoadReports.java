@@ -6,7 +6,7 @@ import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.load.LoadMessage.PoolLoad;
 import dev.tepui.storage.pool.load.LoadMessage.Report;
@@ -168,7 +168,7 @@ public final class LoadReports {
             measuredAtMillis = now;
             reported = false;
         }
-        if (!reported && parts.placements().poolVersion() >= PoolVersion.SPLITS) {
+        if (!reported && parts.placements().supports(PoolFeature.LOAD_REPORTS)) {
             report();
         }
     }

@@ -4,7 +4,7 @@ import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.consensus.QuorumRecovery.StalledReplica;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import dev.tepui.storage.pool.placement.PeriodicTask;
@@ -169,8 +169,8 @@ public final class ForcedRecovery {
             throw new RejectedException("the plan requires stalled replicas of the groups " + own
                     + " on this member, but the stalled ones are " + stalled);
         }
-        if (own.contains(Replica.CATALOGUE) && states.catalogue().poolVersion() < PoolVersion.DISASTER_RECOVERY) {
-            throw new RejectedException("forced recovery requires pool version " + PoolVersion.DISASTER_RECOVERY);
+        if (own.contains(Replica.CATALOGUE) && !states.catalogue().supports(PoolFeature.FORCED_RECOVERY)) {
+            throw new RejectedException("forced recovery requires pool version " + PoolFeature.FORCED_RECOVERY.since());
         }
     }
 

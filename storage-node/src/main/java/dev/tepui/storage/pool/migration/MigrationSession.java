@@ -6,7 +6,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.AllGroups;
 import dev.tepui.storage.pool.placement.Groups;
@@ -89,7 +89,7 @@ public final class MigrationSession {
 
     /** Opens the table. Completes when every group accepts client writes. The session can still save checkpoints. */
     public CompletionStage<Void> cutOver(long nowMillis) {
-        boolean marks = migrations.tables().current().poolVersion() >= PoolVersion.WRITE_TRACKING;
+        boolean marks = migrations.tables().current().supports(PoolFeature.CUTOVER_TRACKING);
         return advance(marks ? MigrationAction.CUT_OVER_WITH_MARKS : MigrationAction.CUT_OVER, 0, nowMillis);
     }
 

@@ -1,6 +1,6 @@
 package dev.tepui.storage.pool.placement;
 
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.message.MessageKind;
 import java.time.Duration;
 
@@ -42,7 +42,7 @@ final class FreshnessWait {
      * not have its successor's.
      */
     byte[] request(byte[] read, boolean acceptsStale) {
-        return acceptsStale || !router.poolVersion().isAtLeast(PoolVersion.FRESH_READS)
+        return acceptsStale || !router.poolVersion().supports(PoolFeature.FRESH_READS)
                 ? Frame.request(MessageKind.READ_EVENTUAL, group, read)
                 : Frame.request(
                         MessageKind.READ_FRESH,

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.function.Supplier;
 
@@ -35,5 +36,10 @@ public final class Placements implements Supplier<Placement> {
         if (catalogue.placement() != null) {
             current = catalogue.placement();
         }
+    }
+
+    /** Whether all members support the feature. */
+    public boolean supports(PoolFeature feature) {
+        return feature.isIn(poolVersion);
     }
 }

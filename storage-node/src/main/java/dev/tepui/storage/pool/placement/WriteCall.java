@@ -7,7 +7,7 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.Stages;
 import java.time.Duration;
@@ -65,9 +65,8 @@ final class WriteCall extends RoutedCall<Reply> {
             });
             return;
         }
-        if (command instanceof Command.PassChanges) {
-            // The new leader may be repeating these changes, and nothing may overtake or trim them meanwhile.
-            fail(isUncertain(), "only the group's leader saves a delivery position");
+        if (!command.isForwardable()) {
+            fail(isUncertain(), "only the group's leader may propose this command");
             return;
         }
         String target = nextTarget(number);
@@ -76,7 +75,7 @@ final class WriteCall extends RoutedCall<Reply> {
             return;
         }
         Duration timeout = router.attemptTimeout(deadlineMillis);
-        boolean indexed = router.poolVersion().isAtLeast(PoolVersion.FRESH_READS);
+        boolean indexed = router.poolVersion().supports(PoolFeature.FRESH_READS);
         router.messenger()
                 .send(
                         target,

@@ -5,7 +5,7 @@ import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScaledUnits;
 import dev.tepui.storage.model.scaling.Units;
@@ -221,7 +221,7 @@ public final class OperatorProvisioning implements Provisioning {
         if (fence != null) {
             headers.add("Tepui-Fence", fence.text());
         }
-        if (tableOrNull != null && tables.current().poolVersion() >= PoolVersion.SAFEGUARDS) {
+        if (tableOrNull != null && tables.current().supports(PoolFeature.FENCES)) {
             headers.add("Tepui-Table-Id", tableOrNull.id());
         }
         return headers;

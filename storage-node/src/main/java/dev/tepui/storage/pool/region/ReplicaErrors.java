@@ -8,10 +8,6 @@ public final class ReplicaErrors {
     public static final String SOURCE = "Replica cannot be deleted because it has acted as a source region for new"
             + " replica(s) being added to the table in the last 24 hours.";
 
-    /** Not all members of the pool support global tables yet. */
-    public static final String BEING_UPGRADED =
-            "Global tables become available when all members of the pool have been upgraded";
-
     /** An update or deletion names a region without a replica. Terraform matches this text to destroy a table. */
     public static final String NOT_FOUND =
             "Replica specified in the Replica Update or Replica Delete action of the request was not found.";

@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.transaction;
 
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.ExponentialBackoff;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -15,8 +16,7 @@ public final class ConflictRetries {
     /** Long enough for a few dozen sequential transactions, and below any client's timeout. */
     private static final long RETRY_PERIOD_MILLIS = 500;
 
-    private static final long PAUSE_MIN_MILLIS = 4;
-    private static final long PAUSE_MAX_MILLIS = 32;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(4, 32);
 
     private final Scheduler scheduler;
     private final RandomGenerator random;
@@ -56,7 +56,7 @@ public final class ConflictRetries {
 
     private <T> CompletionStage<T> retry(
             T result, Supplier<CompletionStage<T>> attempt, Predicate<T> isConflict, State state) {
-        long pause = pauseMillis(state.conflicts());
+        long pause = BACKOFF.withFullJitter(state.conflicts(), random);
         if (!isConflict.test(result) || scheduler.nowMillis() + pause > state.untilMillis()) {
             return CompletableFuture.completedFuture(result);
         }
@@ -77,14 +77,6 @@ public final class ConflictRetries {
             });
         } catch (RuntimeException failure) {
             result.completeExceptionally(failure);
-        }
-    }
-
-    /** Full jitter, so that conflicting transactions do not collide again. */
-    private long pauseMillis(int conflicts) {
-        long ceiling = Math.min(PAUSE_MAX_MILLIS, PAUSE_MIN_MILLIS << Math.min(conflicts, 16));
-        synchronized (random) {
-            return 1 + random.nextLong(ceiling);
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Transaction;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
@@ -41,7 +42,7 @@ final class TokenClaims {
      * @param coordinator the group that will commit the transaction
      */
     CompletionStage<Boolean> isUsedOtherwise(Transaction.Token token, int coordinator) {
-        Read read = poolVersion.isAtLeast(PoolVersion.FRESH_READS)
+        Read read = poolVersion.supports(PoolFeature.RETRY_DEDUPLICATION)
                 ? new Read.TryToken(token, coordinator)
                 : new Read.GetToken(token);
         return isUsedOtherwise(home(token), read, token);

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
@@ -330,7 +331,7 @@ class GrantCacheTest {
 
     @Test
     void shouldNeitherSendNorStoreDenialsWhileMembersRunAnEarlierRelease() throws Exception {
-        version = PoolVersion.SAFEGUARDS - 1;
+        version = PoolFeature.FENCES.since() - 1;
         GrantCache other = granted("other");
         others.put("a:8010", other);
         allowed.clear();

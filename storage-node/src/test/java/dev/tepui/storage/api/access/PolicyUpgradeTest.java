@@ -16,7 +16,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.Verdict;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.wire.json.PolicyJson;
 import io.vertx.core.json.JsonObject;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** Policies that members of an earlier release cannot parse are rejected until the pool has been upgraded. */
 class PolicyUpgradeTest {
-    private static final int BEFORE = PoolVersion.BULK_OPERATIONS - 1;
+    private static final int BEFORE = PoolFeature.BULK_PUTS.since() - 1;
     private static final String UPGRADED = "when all members of the pool have been upgraded";
     private static final List<String> LATER = List.of(
             policy("'dynamodb:*'", "'Null': {'aws:ResourceTag/team': 'true'}"),
@@ -82,7 +82,7 @@ class PolicyUpgradeTest {
                 .hasMessageContaining(UPGRADED);
         assertThat(PolicyJson.problem(new ResourcePolicies(null, policy), BEFORE, true))
                 .contains(UPGRADED);
-        assertThat(PolicyJson.problem(new ResourcePolicies(null, policy), PoolVersion.BULK_OPERATIONS, true))
+        assertThat(PolicyJson.problem(new ResourcePolicies(null, policy), PoolFeature.BULK_PUTS.since(), true))
                 .isNull();
     }
 
@@ -90,14 +90,14 @@ class PolicyUpgradeTest {
     @FieldSource("LATER")
     void shouldDenyEverythingWhileAStoredPolicyIsNotSupported(String policy) {
         assertThat(verdict(policy, BEFORE)).isEqualTo(Verdict.DENIED);
-        assertThat(verdict(policy, PoolVersion.BULK_OPERATIONS)).isEqualTo(Verdict.ALLOWED);
+        assertThat(verdict(policy, PoolFeature.BULK_PUTS.since())).isEqualTo(Verdict.ALLOWED);
     }
 
     @Test
     void shouldKeepAcceptingEarlierPolicies() {
         String policy = policy("'dynamodb:*'", "'Null': {'aws:PrincipalTag/kubernetes-namespace': 'false'}");
 
-        assertThat(verdict(policy, PoolVersion.SECURITY)).isEqualTo(Verdict.ALLOWED);
+        assertThat(verdict(policy, PoolFeature.POLICIES.since())).isEqualTo(Verdict.ALLOWED);
     }
 
     @Test

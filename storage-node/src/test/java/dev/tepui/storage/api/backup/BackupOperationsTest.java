@@ -9,6 +9,7 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RecoveryWindow;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
@@ -257,7 +258,7 @@ class BackupOperationsTest {
     @Test
     void shouldReportWhenBackupsMustWaitForAnUpgrade() {
         String arn = backUp();
-        server.runAs(PoolVersion.BACKUPS - 1);
+        server.runAs(PoolFeature.BACKUPS.since() - 1);
 
         String text = "Backups become available when all members of the pool have been upgraded. Please retry later";
         String unavailable = "ContinuousBackupsUnavailableException";

@@ -9,6 +9,7 @@ import dev.tepui.storage.api.dax.value.UnknownListException;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
@@ -165,7 +166,7 @@ class CatalogueAttributeListsTest {
     void shouldWaitUntilAllMembersSupportAttributeLists() {
         InMemoryPool older = new InMemoryPool();
         CatalogueAttributeLists early = new CatalogueAttributeLists(older, older);
-        older.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.REGIONS));
+        older.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.GLOBAL_TABLES.since()));
         long index = older.appliedIndex(Replica.CATALOGUE);
 
         assertRejects(() -> early.number(NAMES), ApiError.Type.INTERNAL_SERVER_ERROR, "have been upgraded");

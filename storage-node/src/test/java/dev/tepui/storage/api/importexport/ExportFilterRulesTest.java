@@ -3,7 +3,7 @@ package dev.tepui.storage.api.importexport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class ExportFilterRulesTest {
 
     @Test
     void shouldRejectOnlyFilteredExportsUntilThePoolIsUpgraded() {
-        server.runAs(PoolVersion.BULK_OPERATIONS - 1);
+        server.runAs(PoolFeature.BULK_PUTS.since() - 1);
 
         assertThat(exportWithValueOf(1)).contains("ValidationException", "all members of the pool have been upgraded");
         assertThat(server.pool().current().jobs()).isEmpty();

@@ -11,7 +11,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
@@ -104,7 +104,7 @@ class BatchOperationsTest {
                 newest.encryption(),
                 newest.collectionMaxBytes(),
                 newest.epochMillis(),
-                () -> PoolVersion.SPLITS - 1,
+                () -> PoolFeature.SPLITS.since() - 1,
                 newest.capacities(),
                 newest.keyCounters(),
                 newest.regions());

@@ -6,7 +6,7 @@ import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.ScalableTarget.Activity;
@@ -77,7 +77,7 @@ class ScalingOperationsTest {
 
     @Test
     void shouldRegisterNothingBeforeAllMembersSupportIt() {
-        server.runAs(PoolVersion.SPLITS - 1);
+        server.runAs(PoolFeature.SPLITS.since() - 1);
 
         HttpResponse<String> rejected = call(
                 "RegisterScalableTarget",

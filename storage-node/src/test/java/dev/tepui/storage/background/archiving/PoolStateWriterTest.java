@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.simulation.VirtualTime;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,8 +49,9 @@ class PoolStateWriterTest {
 
     @Test
     void shouldRecordRecoveryWindowsOnlyWhenAllMembersCanReadThem() {
-        assertThat(recordedIn(PoolVersion.DISASTER_RECOVERY - 1).window()).isNull();
-        assertThat(recordedIn(PoolVersion.DISASTER_RECOVERY).window()).isNotNull();
+        assertThat(recordedIn(PoolFeature.DISASTER_RECOVERY.since() - 1).window())
+                .isNull();
+        assertThat(recordedIn(PoolFeature.DISASTER_RECOVERY.since()).window()).isNotNull();
     }
 
     private PoolState.RestorableTable recordedIn(int poolVersion) {

@@ -14,6 +14,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.ReplicaChange;
 import dev.tepui.storage.model.table.Table;
@@ -373,7 +374,7 @@ class BulkPutFaultsTest {
     @Test
     void shouldNotStartWhileMembersOfAnOlderVersionRun() {
         server.createTable("mixed");
-        server.api().runAs(PoolVersion.BULK_OPERATIONS - 1);
+        server.api().runAs(PoolFeature.BULK_PUTS.since() - 1);
 
         JsonObject response = server.call("StartBulkPutItems", request("mixed").encode());
 

@@ -6,7 +6,7 @@ import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.ScalableTarget.Activity;
@@ -49,7 +49,7 @@ class TableAutoscalerTest {
     private final InMemoryPool pool = new InMemoryPool();
     private final Map<ScalableDimension, List<Consumption.Minute>> consumed = new HashMap<>();
     private boolean leads = true;
-    private int version = PoolVersion.SPLITS;
+    private int version = PoolFeature.SPLITS.since();
 
     @BeforeEach
     void createTheTable() {
@@ -168,11 +168,11 @@ class TableAutoscalerTest {
         assertThat(units().readUnits()).isEqualTo(200);
 
         leads = true;
-        version = PoolVersion.BACKUPS;
+        version = PoolFeature.BACKUPS.since();
         time.pass(3 * ROUND);
         assertThat(units().readUnits()).isEqualTo(200);
 
-        version = PoolVersion.SPLITS;
+        version = PoolFeature.SPLITS.since();
         time.pass(ROUND);
         assertThat(units().readUnits()).isEqualTo(300);
     }

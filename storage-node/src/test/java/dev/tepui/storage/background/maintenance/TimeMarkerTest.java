@@ -8,7 +8,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
@@ -55,7 +55,7 @@ class TimeMarkerTest {
     private final List<CompletableFuture<Reply>> silent = new ArrayList<>();
     private Set<Integer> led = Set.of(0, 1, 2);
     private Table table = TABLE.archivedAs("backup-1");
-    private int version = PoolVersion.BACKUPS;
+    private int version = PoolFeature.BACKUPS.since();
     private boolean clockIsKnown = true;
     private boolean responses = true;
 
@@ -110,7 +110,7 @@ class TimeMarkerTest {
 
     @Test
     void shouldWaitUntilAllMembersSupportTimeMarks() {
-        version = PoolVersion.BACKUPS - 1;
+        version = PoolFeature.BACKUPS.since() - 1;
         start();
         time.pass(5_000);
 

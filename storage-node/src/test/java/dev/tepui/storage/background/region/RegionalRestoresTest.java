@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.AttributeListRegistry;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.RegionHandshake.Link;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
@@ -99,7 +100,7 @@ class RegionalRestoresTest {
                 Quotas.UNLIMITED,
                 AttributeListRegistry.NONE,
                 null,
-                PoolVersion.DISASTER_RECOVERY,
+                PoolFeature.DISASTER_RECOVERY.since(),
                 null,
                 new TreeMap<>(staged == null ? Map.of() : Map.of("2", staged)));
         return new RegionalRestores("west", catalogue, Map.of(EAST, List.of(restores)));

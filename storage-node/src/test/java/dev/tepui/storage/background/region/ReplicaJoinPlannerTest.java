@@ -2,7 +2,7 @@ package dev.tepui.storage.background.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableReplica;
@@ -171,7 +171,7 @@ class ReplicaJoinPlannerTest {
         assertThat(world.replica(WEST, EAST).reason()).endsWith("upgrade that region first");
         assertThat(world.table(WEST).status()).isEqualTo(Table.Status.CREATING);
 
-        world.announce(EAST, PoolVersion.DISASTER_RECOVERY);
+        world.announce(EAST, PoolFeature.DISASTER_RECOVERY.since());
         world.rounds(10);
 
         assertThat(world.table(WEST).status()).isEqualTo(Table.Status.ACTIVE);

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.VersionTimestamp;
@@ -46,7 +47,7 @@ class SharedSettingsSyncTest {
 
     private final VirtualTime time = new VirtualTime();
     private final List<TableChange> asked = new ArrayList<>();
-    private int poolVersion = PoolVersion.SAFEGUARDS;
+    private int poolVersion = PoolFeature.FENCES.since();
     private final SharedSettingsSync following = new SharedSettingsSync(new SharedSettingsSync.Parts(
             () -> DEFINITIONS,
             () -> new Catalogue(1, new TreeMap<>(), SweepSettings.STANDARD, null, poolVersion),
@@ -138,7 +139,7 @@ class SharedSettingsSyncTest {
         assertThat(wanted(newer)).isEqualTo(wanted(older));
         newer = newer.with(newer.definition().withVectorIndexes(List.of(INDEX)), 1_764_000_902_000L, 100);
         newer = merged(newer, heard(older));
-        poolVersion = PoolVersion.SAFEGUARDS;
+        poolVersion = PoolFeature.FENCES.since();
         older = merged(older, heardFromEast(newer));
 
         assertThat(older.consumers().replicas().settings().versions()).isNull();
@@ -186,14 +187,14 @@ class SharedSettingsSyncTest {
         Table here = world.table(EAST);
         Table there = world.table(WEST);
         Table indexed = there.with(there.definition().withVectorIndexes(List.of(INDEX)), 1_764_000_900_000L, 100);
-        poolVersion = PoolVersion.ACCELERATOR;
+        poolVersion = PoolFeature.DAX.since();
 
         assertThat(following.latest(here.id(), here.consumers().replicas(), heard(indexed)))
                 .isEqualTo(here.consumers().replicas());
         assertThat(following.notes(here, LocalTableAdvertiser.shared(here), heard(indexed)))
                 .isEqualTo(Map.of(WEST, "That region has settings that this region does not support"));
 
-        poolVersion = PoolVersion.VECTORS;
+        poolVersion = PoolFeature.VECTOR_INDEXES.since();
         assertThat(following
                         .latest(here.id(), here.consumers().replicas(), heard(indexed))
                         .settings())

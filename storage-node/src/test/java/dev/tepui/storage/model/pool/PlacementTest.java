@@ -121,4 +121,12 @@ class PlacementTest {
         assertThat(PlacementCodec.getWithHistory(new BinaryReader(out.toByteArray())))
                 .isEqualTo(placement);
     }
+
+    @Test
+    void shouldRejectASplitBeyondTheMaximumNumberOfGroups() {
+        Placement full = Placement.initial(ScalingPools.members(1), GroupLayout.GROUPS_MAX)
+                .first();
+
+        assertThatThrownBy(() -> full.splitting(0, 1)).hasMessage("a pool can have at most 1024 groups");
+    }
 }

@@ -9,7 +9,7 @@ import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -67,7 +67,7 @@ class BackupAdminTest {
 
     @BeforeEach
     void declareSales() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.BACKUPS));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.BACKUPS.since()));
         TableDefinition sales = new TableDefinition(
                 "sales",
                 List.of(new TableDefinition.AttributeDefinition("customer", TableDefinition.KeyType.S)),

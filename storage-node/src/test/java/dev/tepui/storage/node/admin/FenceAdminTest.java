@@ -7,7 +7,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
@@ -36,7 +36,7 @@ class FenceAdminTest {
 
     @BeforeEach
     void upgrade() {
-        pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.SAFEGUARDS));
+        pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.FENCES.since()));
     }
 
     private static <T> T await(CompletionStage<T> stage) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.simulation.MachineGroups;
@@ -53,7 +53,7 @@ class LimitsJsonTest {
 
     @Test
     void shouldKeepAndShowQuotas() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.SPLITS));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.SPLITS.since()));
         assertThat(groups.catalogue().quotas()).isEqualTo(Quotas.UNLIMITED);
 
         Quotas quotas = LimitsJson.quotas(golden("quotas.json"));
@@ -69,7 +69,7 @@ class LimitsJsonTest {
 
     @Test
     void shouldAddUpWhatTablesHaveProvisioned() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.SPLITS));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.SPLITS.since()));
         byte[] definition = golden("put-table-with-autoscaling.json")
                 .toJsonObject()
                 .getJsonObject("definition")

@@ -7,6 +7,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.migration.MigrationProgress;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
@@ -90,7 +91,7 @@ class MigrationJsonTest {
     }
 
     private MigrationSession follow() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.INTEGRATIONS));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.MIGRATION.since()));
         put(manifest());
         done(new ConsumerPropagationStep(groups).take(groups.catalogue().get("orders")));
         MigrationSession session =
@@ -157,7 +158,7 @@ class MigrationJsonTest {
 
     @Test
     void shouldWaitForTheUpgradeButAcceptARemoval() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.BULK_OPERATIONS));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.BULK_PUTS.since()));
 
         assertThat(put(manifest()).getString("message"))
                 .isEqualTo("Live migration becomes available when all members of the pool have been upgraded");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.Units;
@@ -49,7 +49,7 @@ class ScalingJsonTest {
             new ReplicatedTables.Identity(() -> new UUID(1, 2), () -> NOW_MILLIS, () -> "pool", "us-east-1"));
     private final TableAdmin admin = new TableAdmin(
             tables,
-            new Backups(groups, () -> "pool", true, () -> PoolVersion.SPLITS, () -> NOW_MILLIS, () -> 1),
+            new Backups(groups, () -> "pool", true, () -> PoolFeature.SPLITS.since(), () -> NOW_MILLIS, () -> 1),
             new TableStates(new TableStates.Parts(
                     groups,
                     "us-east-1",
@@ -82,7 +82,7 @@ class ScalingJsonTest {
 
     @Test
     void shouldDeclareAndShowWhatIsScaledAsTheGoldenFiles() throws IOException {
-        raise(PoolVersion.SPLITS);
+        raise(PoolFeature.SPLITS.since());
         JsonObject state = put(manifest());
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(GOLDEN.resolve(STATE), state.encodePrettily() + "\n");
@@ -100,7 +100,7 @@ class ScalingJsonTest {
 
     @Test
     void shouldDistinguishUnspecifiedFromEmpty() throws IOException {
-        raise(PoolVersion.SPLITS);
+        raise(PoolFeature.SPLITS.since());
         JsonObject scaled = put(manifest());
         JsonObject silent = manifest();
         silent.remove("autoscaling");
@@ -117,7 +117,7 @@ class ScalingJsonTest {
      */
     @Test
     void shouldShowAllScaledUnitsAndOnlyDeclaredBounds() throws IOException {
-        raise(PoolVersion.SPLITS);
+        raise(PoolFeature.SPLITS.since());
         put(manifest());
         ScalableDimension reads = new ScalableDimension("orders", null, Units.READ);
         ScalableTarget declared = ScalableTarget.declared(reads, new ScalableTarget.Declared(1, 9, 70), "id", 1);
@@ -143,7 +143,7 @@ class ScalingJsonTest {
 
     @Test
     void shouldServeTheTableWhileMembersDoNotSupportScaling() throws IOException {
-        raise(PoolVersion.BACKUPS);
+        raise(PoolFeature.BACKUPS.since());
 
         JsonObject state = put(manifest());
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -41,7 +41,7 @@ class TablePoliciesTest {
 
     @BeforeEach
     void letAllMembersKnowPolicies() {
-        pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.SECURITY))
+        pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()))
                 .toCompletableFuture()
                 .join();
     }

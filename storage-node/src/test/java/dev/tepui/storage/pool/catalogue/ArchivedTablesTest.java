@@ -16,7 +16,7 @@ import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
@@ -54,7 +54,7 @@ class ArchivedTablesTest {
     @BeforeEach
     void work() {
         time.pass(MINUTE);
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.BACKUPS));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.BACKUPS.since()));
         FinalBackupStep moments = new FinalBackupStep(groups, () -> "pool", () -> OptionalLong.of(time.nowMillis()));
         List<TableStep> steps =
                 List.of(new TableRemovalStep(groups, groups::catalogue, moments), new ConsumerPropagationStep(groups));
@@ -149,7 +149,7 @@ class ArchivedTablesTest {
 
     @Test
     void shouldSelectTheIncarnationOfATableByTime() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.DISASTER_RECOVERY));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.DISASTER_RECOVERY.since()));
         Table first = declare("orders", true);
         deleteAfterAMinute(first);
         Table second = declare("orders", true);
@@ -174,7 +174,7 @@ class ArchivedTablesTest {
 
     @Test
     void shouldRetainTheGapsOfADeletedTableUntilItsBackupExpires() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.DISASTER_RECOVERY));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.DISASTER_RECOVERY.since()));
         Table table = declare("orders", true);
         time.pass(1_000);
         archive(table, MINUTE, MINUTE);

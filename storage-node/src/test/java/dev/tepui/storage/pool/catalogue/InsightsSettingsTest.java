@@ -6,7 +6,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.TableCodec;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.InsightsSetting;
 import dev.tepui.storage.model.table.InsightsSetting.Mode;
@@ -97,10 +97,10 @@ class InsightsSettingsTest {
     void shouldRejectTheSettingsUntilThePoolIsUpgraded() {
         for (Command command : List.of(
                 new Command.DeclareTable(WANTED, null, null, "id", 1), new Command.ChangeTable("orders", DISABLE, 1))) {
-            assertThat(UpgradeGate.rejection(command, PoolVersion.BULK_OPERATIONS - 1)
+            assertThat(UpgradeGate.rejection(command, PoolFeature.BULK_PUTS.since() - 1)
                             .message())
-                    .isEqualTo(InsightsSettings.NEEDS_UPGRADE);
-            assertThat(UpgradeGate.rejection(command, PoolVersion.BULK_OPERATIONS))
+                    .isEqualTo(PoolFeature.CONTRIBUTOR_INSIGHTS.rejection());
+            assertThat(UpgradeGate.rejection(command, PoolFeature.BULK_PUTS.since()))
                     .isNull();
         }
     }

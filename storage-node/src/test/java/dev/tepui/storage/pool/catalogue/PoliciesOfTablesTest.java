@@ -6,7 +6,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.StreamSpecification;
@@ -66,7 +66,7 @@ class PoliciesOfTablesTest {
         assertThat(declare(null)).isInstanceOf(Reply.TableIs.class);
         assertThat(change(false, "a", null)).isInstanceOf(Reply.Rejected.class);
 
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.SECURITY));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()));
 
         assertThat(change(false, "a", null)).isInstanceOf(Reply.TableIs.class);
         assertThat(now()).isEqualTo(new ResourcePolicies("a", null));
@@ -74,7 +74,7 @@ class PoliciesOfTablesTest {
 
     @Test
     void shouldReplaceOnlyTheExpectedPolicy() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.SECURITY));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()));
         declare(new ResourcePolicies("a", "s"));
 
         assertThat(change(false, "b", ""))
@@ -91,7 +91,7 @@ class PoliciesOfTablesTest {
 
     @Test
     void shouldKeepUnmentionedPoliciesAndDropAStreamsPolicyWithIt() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.SECURITY));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()));
         declare(new ResourcePolicies("a", "s"));
         declare(null);
         assertThat(now()).isEqualTo(new ResourcePolicies("a", "s"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that no command is written that a member of an older version cannot decode. */
 class UpgradeGateTest {
-    private static final int BEFORE = PoolVersion.VECTORS - 1;
+    private static final int BEFORE = PoolFeature.VECTOR_INDEXES.since() - 1;
 
     private static final TableDefinition PLAIN = new TableDefinition(
             "books",
@@ -58,9 +59,9 @@ class UpgradeGateTest {
                 new StreamSink.RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED));
         Command declared = new Command.DeclareTable(PLAIN, List.of(sink), null, "id", 1);
 
-        assertThat(UpgradeGate.rejection(declared, PoolVersion.SAFEGUARDS).message())
+        assertThat(UpgradeGate.rejection(declared, PoolFeature.FENCES.since()).message())
                 .contains("localWritesOnly");
-        assertThat(UpgradeGate.rejection(declared, PoolVersion.DISASTER_RECOVERY))
+        assertThat(UpgradeGate.rejection(declared, PoolFeature.DISASTER_RECOVERY.since()))
                 .isNull();
     }
 
@@ -76,10 +77,11 @@ class UpgradeGateTest {
                 StreamSink.Start.SNAPSHOT);
         Command.DeclareTable declared = new Command.DeclareTable(PLAIN, List.of(sink), null, "id", 1);
 
-        assertThat(UpgradeGate.rejection(new Command.BeginJob(null, declared), PoolVersion.BULK_OPERATIONS)
+        assertThat(UpgradeGate.rejection(new Command.BeginJob(null, declared), PoolFeature.BULK_PUTS.since())
                         .message())
                 .contains("starting position");
-        assertThat(UpgradeGate.rejection(declared, PoolVersion.INTEGRATIONS)).isNull();
+        assertThat(UpgradeGate.rejection(declared, PoolFeature.MIGRATION.since()))
+                .isNull();
     }
 
     @Test
@@ -97,7 +99,7 @@ class UpgradeGateTest {
                             .isEqualTo(new Reply.Rejected(
                                     Reply.Rejected.Kind.VALIDATION,
                                     "Vector indexes become available when all members of the pool have been upgraded"));
-                    assertThat(UpgradeGate.rejection(command, PoolVersion.VECTORS))
+                    assertThat(UpgradeGate.rejection(command, PoolFeature.VECTOR_INDEXES.since()))
                             .isNull();
                 });
     }
@@ -108,7 +110,8 @@ class UpgradeGateTest {
         TableDefinition none = PLAIN.withVectorIndexes(List.of());
 
         assertThat(UpgradeGate.readable(none, BEFORE)).isEqualTo(PLAIN);
-        assertThat(UpgradeGate.readable(none, PoolVersion.VECTORS)).isEqualTo(none);
+        assertThat(UpgradeGate.readable(none, PoolFeature.VECTOR_INDEXES.since()))
+                .isEqualTo(none);
         assertThat(UpgradeGate.rejection(declare(PLAIN), PoolVersion.FIRST)).isNull();
     }
 

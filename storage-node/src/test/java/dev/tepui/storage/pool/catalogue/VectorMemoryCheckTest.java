@@ -12,7 +12,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableChange.IndexChange;
@@ -58,7 +58,7 @@ class VectorMemoryCheckTest {
             .withVectorMemoryCheck(new VectorMemoryCheck(groups, () -> roomBytes));
 
     private Table createTable(String name) {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.VECTORS));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.VECTOR_INDEXES.since()));
         TableDefinition definition = new TableDefinition(
                 name,
                 List.of(new AttributeDefinition("pk", KeyType.N), new AttributeDefinition("sk", KeyType.N)),

@@ -1,5 +1,6 @@
 package dev.tepui.storage.simulation.run;
 
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.workload.Feature;
@@ -55,7 +56,7 @@ record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault
 
     /** An upgrade begins with the format version of a release. Half of the seeds archive every second. */
     Setup setup() {
-        int released = seed % 3 == 0 ? PoolVersion.VECTORS : PoolVersion.INTEGRATIONS;
+        int released = seed % 3 == 0 ? PoolFeature.VECTOR_INDEXES.since() : PoolFeature.MIGRATION.since();
         return new Setup(
                 features.contains(Feature.REGIONS) ? 2 : 1,
                 1,

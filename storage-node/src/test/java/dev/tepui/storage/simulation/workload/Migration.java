@@ -2,7 +2,7 @@ package dev.tepui.storage.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.SimulatedSource;
 import dev.tepui.storage.simulation.history.Version;
@@ -29,7 +29,7 @@ final class Migration implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolVersion.WRITE_TRACKING);
+        scenario.requireVersion(PoolFeature.CUTOVER_TRACKING.since());
         IntStream.range(0, KEYS).forEach(each -> writeSource());
         declare("Source");
         scenario.repeat(() -> {

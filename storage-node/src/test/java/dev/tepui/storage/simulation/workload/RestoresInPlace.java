@@ -1,7 +1,7 @@
 package dev.tepui.storage.simulation.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,7 +27,7 @@ final class RestoresInPlace implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolVersion.DISASTER_RECOVERY);
+        scenario.requireVersion(PoolFeature.DISASTER_RECOVERY.since());
         if (isGlobal) {
             scenario.tables.addReplica(TABLE, scenario.world.pools().getLast());
         }

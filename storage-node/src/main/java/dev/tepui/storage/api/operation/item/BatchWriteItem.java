@@ -13,6 +13,7 @@ import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -175,7 +176,7 @@ public final class BatchWriteItem implements Operation {
     /** Writes items separately while a member may not support the multi-item command. */
     private CompletionStage<List<Batch.Outcome<Reply>>> write(
             Call call, List<TableAccess> tablesOf, List<Command.OfItem> commands) {
-        if (poolVersion.isAtLeast(PoolVersion.SPLITS)) {
+        if (poolVersion.supports(PoolFeature.MULTI_ITEM_WRITES)) {
             return writer.submitAll(call, tablesOf, commands).thenApply(replies -> {
                 List<Batch.Outcome<Reply>> outcomes = deferMissingTables(replies);
                 outcomes.stream().filter(outcome -> !outcome.failed()).forEach(outcome -> checked(outcome.value()));

@@ -2,6 +2,7 @@ package dev.tepui.storage.api.operation.registry;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.catalogue.Tables;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +25,7 @@ record FencedOperation(Operation operation, Tables tables, PoolVersion poolVersi
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        if (poolVersion.isAtLeast(PoolVersion.SAFEGUARDS)) {
+        if (poolVersion.supports(PoolFeature.FENCES)) {
             call.enableFence();
         }
         return call.fence() == null

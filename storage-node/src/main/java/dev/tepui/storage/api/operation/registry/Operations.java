@@ -36,6 +36,7 @@ import dev.tepui.storage.api.operation.transaction.TransactGetItems;
 import dev.tepui.storage.api.operation.transaction.TransactReader;
 import dev.tepui.storage.api.operation.transaction.TransactWriteItems;
 import dev.tepui.storage.api.operation.transaction.TransactWriter;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.capacity.TableCapacities;
@@ -196,7 +197,7 @@ public final class Operations {
 
     /** Whether the pool can deduplicate client retries, which requires all members to support the command for it. */
     public boolean deduplicatesRetries() {
-        return poolVersion.isAtLeast(PoolVersion.FRESH_READS);
+        return poolVersion.supports(PoolFeature.RETRY_DEDUPLICATION);
     }
 
     /** All operations. */

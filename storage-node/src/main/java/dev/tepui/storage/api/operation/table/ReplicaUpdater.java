@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.operation.table;
 
 import dev.tepui.storage.api.operation.ApiErrorMapper;
+import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -8,7 +9,7 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionRequest;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.Units;
@@ -78,9 +79,7 @@ public final class ReplicaUpdater {
 
     /** Applies a replica update to an active table, and completes with the updated table. */
     CompletionStage<Table> update(Table table, ReplicaUpdate update, Attempt attemptOrNull) {
-        if (parts.tables().current().poolVersion() < PoolVersion.REGIONS) {
-            throw ApiError.validation(ReplicaErrors.BEING_UPGRADED);
-        }
+        UpgradeCheck.require(PoolFeature.GLOBAL_TABLES, parts.tables().current().poolVersion());
         if (update.action() == Action.PROTECT) {
             return protect(
                     table, update.request().isTrue("DisassociationProtectionEnabled"), Attempt.fenceOf(attemptOrNull));

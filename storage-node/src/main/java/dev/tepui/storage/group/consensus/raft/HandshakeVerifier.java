@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.consensus.raft.Handshake.Self;
+import dev.tepui.storage.model.pool.PoolFeature;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,9 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class HandshakeVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeVerifier.class);
-
-    /** From this pool version on, all members send handshakes. */
-    private static final int REQUIRED_SINCE = 2;
 
     private static final String ATTRIBUTE = "tepui.introduction";
 
@@ -82,7 +80,7 @@ final class HandshakeVerifier {
 
     /** Returns whether handshakes are mandatory, because all members support them. */
     boolean isRequired() {
-        return pool.version().isAtLeast(REQUIRED_SINCE);
+        return pool.version().supports(PoolFeature.HANDSHAKES);
     }
 
     /**

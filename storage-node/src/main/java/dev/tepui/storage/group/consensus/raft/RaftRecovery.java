@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.Collection;
 import java.util.List;
@@ -60,7 +61,7 @@ final class RaftRecovery implements QuorumRecovery {
                     .computeIfAbsent(replica, this::newDetector)
                     .check(parts.wallMillis().getAsLong());
         }
-        if (parts.version().isAtLeast(PoolVersion.DISASTER_RECOVERY)) {
+        if (parts.version().supports(PoolFeature.FORCED_RECOVERY)) {
             marks.save();
         }
     }

@@ -3,7 +3,6 @@ package dev.tepui.storage.group.statemachine.catalogue;
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.model.catalogue.Backup;
-import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
@@ -50,8 +49,7 @@ public record SplitTransition(PlacementTransition placements) {
             }
         }
         for (Job job : now.jobs().values()) {
-            // A bulk put follows splits, as clients do.
-            if (job.status() == Job.Status.RUNNING && !(job.work() instanceof BulkPut)) {
+            if (job.status() == Job.Status.RUNNING && !job.work().writesLikeAClient()) {
                 return "job " + job.id() + " is running";
             }
         }

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.json.JsonObject;
@@ -113,7 +114,7 @@ class StsEndpointTest {
                  "Condition": {"StringEquals": {"aws:ResourceTag/team": "shop"}}}}""", StandardCharsets.UTF_8);
         assertThat(ask(login(ROLE, policy)).status()).isEqualTo(200);
 
-        poolVersion = PoolVersion.BULK_OPERATIONS - 1;
+        poolVersion = PoolFeature.BULK_PUTS.since() - 1;
 
         assertRejected(login(ROLE, policy), 400, "MalformedPolicyDocument", "have been upgraded");
     }

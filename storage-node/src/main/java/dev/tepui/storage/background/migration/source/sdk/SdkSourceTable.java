@@ -9,6 +9,7 @@ import dev.tepui.storage.background.migration.source.stream.StreamFollowers;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.task.ExponentialBackoff;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class SdkSourceTable implements SourceTable {
     private static final int WRITES_MAX = 25;
 
     private static final int ATTEMPTS_WITHOUT_PROGRESS = 5;
-    private static final long UNPROCESSED_BACKOFF_MILLIS = 25;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(25, 1_000);
 
     private final String name;
     private final SourceConnection connection;
@@ -191,7 +192,7 @@ public final class SdkSourceTable implements SourceTable {
                             Kind.THROTTLED,
                             "The source leaves the items of " + operation + " unprocessed. Raise its capacity.");
                 }
-                pause(UNPROCESSED_BACKOFF_MILLIS << stalled);
+                pause(BACKOFF.millis(stalled));
                 batch = rest;
             }
         }

@@ -1,18 +1,18 @@
 package dev.tepui.storage.background.migration.source.stream;
 
 import dev.tepui.storage.background.migration.source.SourceException;
+import dev.tepui.storage.task.ExponentialBackoff;
 
 /** The consecutive failures of a recurring request, and the backoff for its next attempt. Not thread-safe. */
 final class RetryState {
-    private static final long FIRST_BACKOFF_MILLIS = 50;
-    private static final long BACKOFF_MAX_MILLIS = 5_000;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(50, 5_000);
 
     /** Shorter failures, such as an occasional throttled request, are not worth a report. */
     private static final long REPORT_AFTER_MILLIS = 3_000;
 
     private SourceException failure;
     private long sinceMillis;
-    private long backoffMillis;
+    private int failures;
 
     /** Records a failure, and returns the backoff in milliseconds. */
     long fail(SourceException cause, long nowMillis) {
@@ -20,13 +20,12 @@ final class RetryState {
             sinceMillis = nowMillis;
         }
         failure = cause;
-        backoffMillis = Math.clamp(2 * backoffMillis, FIRST_BACKOFF_MILLIS, BACKOFF_MAX_MILLIS);
-        return backoffMillis;
+        return BACKOFF.millis(failures++);
     }
 
     void succeed() {
         failure = null;
-        backoffMillis = 0;
+        failures = 0;
     }
 
     /** The last failure if the request has been failing for some seconds; otherwise null. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.background.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.encoding.ItemCodec;
+import dev.tepui.storage.model.expression.Comparison;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.item.ItemRules;
@@ -15,11 +16,11 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-class ItemEqualityTest {
-    private final RandomGenerator random = Seed.random(ItemEqualityTest.class);
+class ItemComparisonTest {
+    private final RandomGenerator random = Seed.random(ItemComparisonTest.class);
 
     private static boolean equal(AttributeValue one, AttributeValue other) {
-        return ItemEquality.equal(new Item(Map.of("a", one)), new Item(Map.of("a", other)));
+        return Comparison.equalItems(new Item(Map.of("a", one)), new Item(Map.of("a", other)));
     }
 
     private static AttributeValue respelled(AttributeValue value) {
@@ -33,7 +34,7 @@ class ItemEqualityTest {
                         .toList());
             case AttributeValue.L(var list) ->
                 new AttributeValue.L(
-                        list.stream().map(ItemEqualityTest::respelled).toList());
+                        list.stream().map(ItemComparisonTest::respelled).toList());
             case AttributeValue.M(var map) -> {
                 Map<String, AttributeValue> reversed = new LinkedHashMap<>();
                 List.copyOf(map.keySet()).reversed().forEach(name -> reversed.put(name, respelled(map.get(name))));
@@ -69,8 +70,9 @@ class ItemEqualityTest {
                 .isFalse();
         assertThat(equal(new AttributeValue.M(Map.of("x", a)), new AttributeValue.M(Map.of("y", a))))
                 .isFalse();
-        assertThat(ItemEquality.equal(TestItems.key(1), TestItems.item(1, "v"))).isFalse();
-        assertThat(ItemEquality.equal(TestItems.key(1), null)).isFalse();
-        assertThat(ItemEquality.equal(null, null)).isTrue();
+        assertThat(Comparison.equalItems(TestItems.key(1), TestItems.item(1, "v")))
+                .isFalse();
+        assertThat(Comparison.equalItems(TestItems.key(1), null)).isFalse();
+        assertThat(Comparison.equalItems(null, null)).isTrue();
     }
 }

@@ -1,0 +1,90 @@
+package dev.tepui.storage.model.pool;
+
+/** The features that members may use only once the {@link PoolVersion} shows that all of them support it. */
+public enum PoolFeature {
+    /** Eventually consistent reads wait for the writes that the member has forwarded. */
+    FRESH_READS(2),
+    /** Members identify themselves on every connection. */
+    HANDSHAKES(2),
+    /** DynamoDB's own rules for item sizes and updates apply. */
+    SERVICE_ITEM_RULES(2),
+    /** Retries of clients are deduplicated, and transaction tokens are claimed. */
+    RETRY_DEDUPLICATION(2),
+    BACKUPS(3, "Backups become available"),
+    SPLITS(4),
+    /** A batch is one command per group. */
+    MULTI_ITEM_WRITES(4),
+    LOAD_REPORTS(4),
+    CAPACITY_COORDINATION(4),
+    QUOTAS(4, "Quotas become available"),
+    TABLE_AUTOSCALING(4, "Auto scaling becomes available"),
+    POLICIES(5, "Policies become available"),
+    ENCRYPTION_AT_REST(5),
+    GLOBAL_TABLES(6, "Global tables become available"),
+    DAX(7, "DAX becomes available"),
+    VECTOR_INDEXES(8, "Vector indexes become available"),
+    /** Late control-plane requests are rejected by fence or table ID. */
+    FENCES(9),
+    /** Members store and exchange revoked permissions. */
+    SHARED_DENIALS(9),
+    /** Archives record where their changes end, and their gaps. */
+    ARCHIVE_BOUNDS(9),
+    /** The object store keeps several states of the pool. */
+    POOL_STATE_HISTORY(9),
+    /** Jobs count the crashes of members during their attempts. */
+    CRASH_COUNTS(9),
+    FORCED_RECOVERY(10),
+    /** Inventories, final archiving, recovery windows of deleted tables, and takeovers. */
+    DISASTER_RECOVERY(10, "Disaster recovery settings become available"),
+    RESTORE_IN_PLACE(10, "An in-place restore can start"),
+    /** Changes record the region of their write. */
+    LOCAL_SINKS(10, "A stream sink can set localWritesOnly"),
+    /** Anti-entropy compares digests. */
+    REGION_DIGESTS(10),
+    /** Each setting of a global table has its own version. */
+    VERSIONED_SETTINGS(10),
+    BULK_PUTS(11, "Bulk puts become available"),
+    FILTERED_EXPORTS(11, "Filtered exports become available"),
+    CONTRIBUTOR_INSIGHTS(11, "Contributor Insights becomes available"),
+    TIMESTAMP_ITERATORS(11, "AT_TIMESTAMP becomes available"),
+    /** Policies may test tags and name the actions of bulk operations. */
+    EXTENDED_POLICIES(11),
+    HNSW_FILES(11),
+    SINK_INTEGRATIONS(
+            12,
+            "Function and Kafka sinks, and a stream sink's credentials, filters, batching and starting position,"
+                    + " become available"),
+    MIGRATION(12, "Live migration becomes available"),
+    BULK_PUT_DEDUPLICATION(13),
+    /** Backups with missing objects are marked. */
+    DAMAGED_BACKUPS(13),
+    /** A migration has a quiet period, and groups mark the items written after the cutover. */
+    CUTOVER_TRACKING(13, "A migration can set quietPeriodSeconds");
+
+    private final int since;
+    private final String promise;
+
+    PoolFeature(int since) {
+        this(since, "This feature becomes available");
+    }
+
+    PoolFeature(int since, String promise) {
+        this.since = since;
+        this.promise = promise;
+    }
+
+    /** The first pool version with this feature. */
+    public int since() {
+        return since;
+    }
+
+    /** Whether a pool of that version has this feature. */
+    public boolean isIn(int poolVersion) {
+        return poolVersion >= since;
+    }
+
+    /** The message for a client that requests this feature too early. */
+    public String rejection() {
+        return promise + " when all members of the pool have been upgraded";
+    }
+}
