@@ -22,6 +22,8 @@ class RestartedMemberTest {
             SimulatedMember member = pool.members().getLast();
             member.stop();
             tables.delete("deleted");
+            // DescribeTable is eventually consistent on the running members, too.
+            world.loop().pause(1_000);
             Runnable heal = world.partition((from, to) -> to == member);
 
             member.start();
