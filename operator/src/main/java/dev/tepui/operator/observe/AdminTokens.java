@@ -13,23 +13,34 @@ import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Provides the pools' admin API tokens to all reconcilers from one shared Secret cache. Until the cache is set, no pool
  * has a token, and callers must wait.
  */
 public final class AdminTokens {
-    private volatile Optional<Cache<Secret>> secrets = Optional.empty();
+    private static final long START_SECONDS = 30;
 
-    /** Called once, by the reconciler that owns the informer. */
-    public void readFrom(Cache<Secret> cache) {
-        secrets = Optional.of(cache);
+    private volatile Optional<CompletableFuture<Cache<Secret>>> secrets = Optional.empty();
+
+    /**
+     * Called once, by the reconciler that owns the informer. Without leader election, the other reconcilers can run
+     * before that informer has started. Their calls then block, so that they do not report a failure.
+     */
+    public void readFrom(CompletableFuture<Cache<Secret>> started) {
+        secrets = Optional.of(started);
+    }
+
+    private Optional<Secret> secret(String name, String namespace) {
+        return secrets.flatMap(started ->
+                started.copy().orTimeout(START_SECONDS, TimeUnit.SECONDS).join().get(new ResourceID(name, namespace)));
     }
 
     /** The token of the pool; empty while there is none. */
     public Optional<String> of(PoolNames pool) {
-        return secrets.flatMap(cache -> cache.get(new ResourceID(pool.adminSecret(), pool.namespace())))
-                .flatMap(AdminTokens::tokenIn);
+        return secret(pool.adminSecret(), pool.namespace()).flatMap(AdminTokens::tokenIn);
     }
 
     /** The connection details for a pool's members; empty while the pool has no token. */
@@ -45,7 +56,7 @@ public final class AdminTokens {
 
     /** The certificates that the members present; empty until all members have one. */
     private Optional<String> trusted(PoolNames pool) {
-        return secrets.flatMap(cache -> cache.get(new ResourceID(pool.memberCertificate(), pool.namespace())))
+        return secret(pool.memberCertificate(), pool.namespace())
                 .map(TlsSecretData::in)
                 .flatMap(MemberTls::of)
                 .filter(MemberTls::called)

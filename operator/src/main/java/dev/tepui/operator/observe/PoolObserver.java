@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -54,7 +55,7 @@ public final class PoolObserver {
     }
 
     /** Called once, by the reconciler that owns the informer of the operator's Secrets. */
-    public void readTokensFrom(Cache<Secret> secrets) {
+    public void readTokensFrom(CompletableFuture<Cache<Secret>> secrets) {
         tokens.readFrom(secrets);
     }
 

@@ -51,6 +51,7 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
@@ -62,6 +63,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /** Reconciles a StoragePool: creates its storage nodes and keeps them in line with the spec. */
@@ -124,10 +126,16 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
 
     @Override
     public List<EventSource<?, StoragePool>> prepareEventSources(EventSourceContext<StoragePool> context) {
-        InformerEventSource<Secret, StoragePool> secrets = owned(Secret.class, context);
+        CompletableFuture<Cache<Secret>> secrets = new CompletableFuture<>();
         observer.readTokensFrom(secrets);
         return List.of(
-                secrets,
+                new InformerEventSource<>(ownedObjects(Secret.class), context) {
+                    @Override
+                    public synchronized void start() {
+                        super.start();
+                        secrets.complete(this);
+                    }
+                },
                 ClientAccess.credentials(context),
                 CredentialsObserver.secretsOfPools(context),
                 CredentialsObserver.tablesOfPools(context),
@@ -284,11 +292,13 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
 
     private static <T extends HasMetadata> InformerEventSource<T, StoragePool> owned(
             Class<T> type, EventSourceContext<StoragePool> context) {
-        return new InformerEventSource<>(
-                InformerEventSourceConfiguration.from(type, StoragePool.class)
-                        .withLabelSelector(Labels.OWN_OBJECTS_SELECTOR)
-                        .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(StoragePool.class))
-                        .build(),
-                context);
+        return new InformerEventSource<>(ownedObjects(type), context);
+    }
+
+    private static <T extends HasMetadata> InformerEventSourceConfiguration<T> ownedObjects(Class<T> type) {
+        return InformerEventSourceConfiguration.from(type, StoragePool.class)
+                .withLabelSelector(Labels.OWN_OBJECTS_SELECTOR)
+                .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(StoragePool.class))
+                .build();
     }
 }
