@@ -8,6 +8,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ public final class DeliveryScheduler implements Worker {
     /**
      * Determines which deliveries run.
      *
-     * @param consumersOf returns a table's consumers
+     * @param consumersOf returns a table's consumers, which depend on nothing but the table
      * @param leads whether this node leads a group
      * @param terms returns this node's current leadership of a group; the results are equal within one Raft term
      */
@@ -130,11 +131,15 @@ public final class DeliveryScheduler implements Worker {
 
     private Map<TableGroup, List<Delivery>> wanted(Catalogue now, Set<Leadership> leading) {
         Map<TableGroup, List<Delivery>> wanted = new HashMap<>();
+        // A table's sinks also depend on its hidden generations.
+        boolean keepsUnchanged =
+                catalogue != null && leading.equals(led) && now.hidden().equals(catalogue.hidden());
+        Set<Integer> unchanged = new HashSet<>();
         for (Table table : now.allTables()) {
-            List<ChangeConsumer> consumers = table.status() == Table.Status.DELETING
-                    ? List.of()
-                    : scope.consumersOf().apply(now.withDeliverableSinks(table));
-            if (!consumers.isEmpty()) {
+            if (keepsUnchanged && catalogue.get(table.name()) == table) {
+                unchanged.add(table.number());
+            } else if (table.status() != Table.Status.DELETING) {
+                List<ChangeConsumer> consumers = scope.consumersOf().apply(now.withDeliverableSinks(table));
                 leading.forEach(term -> wanted.put(
                         new TableGroup(table.number(), term.group()),
                         consumers.stream()
@@ -142,6 +147,12 @@ public final class DeliveryScheduler implements Worker {
                                 .toList()));
             }
         }
+        wanted.values().removeIf(List::isEmpty);
+        deliveries.forEach((place, running) -> {
+            if (unchanged.contains(place.table())) {
+                wanted.put(place, running);
+            }
+        });
         return wanted;
     }
 
