@@ -3,11 +3,14 @@ package dev.tepui.e2e.bench.control;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.kube.loop.ObjectKey;
 import dev.tepui.e2e.process.Metrics;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
 
 /**
  * Benchmarks the operator with thousands of Tables in a pool of real members. Every tenth Table has an index, a stream,
@@ -16,6 +19,7 @@ import java.util.stream.IntStream;
 final class ManyTables {
     private static final String NAMESPACE = "default";
     private static final int FEATURED_EVERY = 10;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String POOL_YAML = """
             apiVersion: tepui.dev/v1alpha1
             kind: StoragePool
@@ -77,13 +81,41 @@ final class ManyTables {
             before = work();
             Load.pause(scale.refresh().multipliedBy(scale.refreshes()));
             report.addSteady(scale, work().since(before));
-            restart(load, tables);
+            restart();
+            restartAfterChanges(load, tables);
         }
         return report.markdown();
     }
 
+    /** The Tables must stay Ready, so the operator should write nothing. */
+    private void restart() {
+        cluster.killOperator();
+        long start = System.nanoTime();
+        cluster.startOperator();
+        Histogram micros = new Histogram(3);
+        OperatorCounters work = OperatorCounters.NONE;
+        while (work.tables() < keys.size()) {
+            if (System.nanoTime() - start > ControlPlane.PATIENCE.toNanos()) {
+                throw new IllegalStateException("the operator has reconciled only " + work.tables() + " Tables");
+            }
+            Load.pause(POLL_INTERVAL);
+            work = workIfListening().orElse(work);
+            long reconciled = Math.min(work.tables(), keys.size()) - micros.getTotalCount();
+            micros.recordValueWithCount((System.nanoTime() - start) / 1_000, reconciled);
+        }
+        report.addTimes("operator started → every Table reconciled", micros, work, "longest < 60");
+    }
+
+    private Optional<OperatorCounters> workIfListening() {
+        try {
+            return Optional.of(work());
+        } catch (UncheckedIOException starting) {
+            return Optional.empty();
+        }
+    }
+
     /** Changes every spec while the operator is stopped, so that it has work for each Table after the restart. */
-    private void restart(Load load, ResourceAwaiter tables) {
+    private void restartAfterChanges(Load load, ResourceAwaiter tables) {
         cluster.killOperator();
         Map<ObjectKey, Long> generations = new ConcurrentHashMap<>();
         load.atOnce(
@@ -93,10 +125,7 @@ final class ManyTables {
         generations.forEach((key, generation) -> tables.expectReady(key, generation, start));
         cluster.startOperator();
         report.addTimes(
-                "operator started → every changed Table Ready",
-                tables.await(ControlPlane.PATIENCE),
-                work(),
-                "longest < 60");
+                "operator started → every changed Table Ready", tables.await(ControlPlane.PATIENCE), work(), "");
     }
 
     private OperatorCounters work() {

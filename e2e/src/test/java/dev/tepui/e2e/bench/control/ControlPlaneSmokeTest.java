@@ -41,6 +41,7 @@ class ControlPlaneSmokeTest {
         assertThat(ControlPlaneMain.run(ProjectFiles.find(), Scale.TABLES_SMOKE))
                 .contains(
                         "| first Table applied → Ready | 20 |",
+                        "| operator started → every Table reconciled | 20 |",
                         "| operator started → every changed Table Ready | 20 |");
     }
 }
