@@ -43,7 +43,9 @@ final class DataSizeScaling {
         StandalonePool members = pool.members();
         new DatasetLoader(pool.target()).create(table.keys());
         measure("load", () -> {
-            new LoadGenerator(members::addresses, table.load(), 0).run(Load.of(table.batches(), CONNECTIONS, PATIENCE));
+            new LoadGenerator(members::addresses, table.load(), 0)
+                    .retryingThrottled()
+                    .run(Load.of(table.batches(), CONNECTIONS, PATIENCE));
             new DatasetLoader(pool.target()).awaitItems(table.keys());
         });
         members.processes().get(1).stop(PATIENCE);

@@ -36,6 +36,7 @@ final class DatasetLoader {
     void fill(Dataset data, long first) throws IOException {
         long batches = (data.items() - first) / Dataset.BATCH;
         new LoadGenerator(target.address(), client.apply(data.load()), first / Dataset.BATCH)
+                .retryingThrottled()
                 .run(Load.of(batches, CONNECTIONS, PATIENCE));
         awaitItems(data);
     }

@@ -36,6 +36,7 @@ final class LoadGenerator {
     private long next;
     private LongConsumer onSuccess = number -> {};
     private Duration unrecorded = Duration.ZERO;
+    private boolean retriesThrottled;
 
     /** Starts with request number {@code first}. */
     LoadGenerator(InetSocketAddress address, Requests requests, long first) {
@@ -58,6 +59,16 @@ final class LoadGenerator {
     LoadGenerator recordingAfter(Duration start) {
         unrecorded = start;
         return this;
+    }
+
+    /** Sends a request again if it was throttled or has left items unprocessed. */
+    LoadGenerator retryingThrottled() {
+        retriesThrottled = true;
+        return this;
+    }
+
+    private static boolean isThrottled(String response) {
+        return response.contains("ThrottlingException") || response.contains("\"UnprocessedItems\":{\"");
     }
 
     /**
@@ -238,6 +249,10 @@ final class LoadGenerator {
         }
 
         private void record(Connection connection) throws IOException {
+            if (retriesThrottled && isThrottled(connection.body())) {
+                send(connection, connection.number(), System.nanoTime());
+                return;
+            }
             InetSocketAddress address = connection.address();
             free.add(connection);
             if (!connection.isSuccess() && (failover || requests.isExpectedError(connection.body()))) {
