@@ -28,6 +28,7 @@ import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Expiry;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
@@ -157,7 +158,7 @@ final class ReadHandler {
     }
 
     private ReadReply.UsedToken claim(Transaction.Token token, ReadView view) {
-        return new TokenHistory(shard.group(), StoreLayout.Tokens.CLAIMED).find(view::get, token);
+        return new TokenHistory(shard.group(), TransactionLayout.Tokens.CLAIMED).find(view::get, token);
     }
 
     private ReadReply items(List<ItemKey> keys, ReadView view, long index) {

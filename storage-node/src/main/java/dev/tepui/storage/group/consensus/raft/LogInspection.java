@@ -121,7 +121,7 @@ final class LogInspection {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try (Options plain = new Options();
                 ColumnFamilyOptions familyOptions = new ColumnFamilyOptions();
-                DBOptions options = LogStore.recoveryOptions(mode)) {
+                DBOptions options = LogOptions.recoveryOptions(mode)) {
             // A crash during the very first start may have created only some families.
             for (byte[] name : RocksDB.listColumnFamilies(plain, directory.toString())) {
                 families.add(new ColumnFamilyDescriptor(name, familyOptions));

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,24 +20,17 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
-import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.RocksObject;
 import org.rocksdb.Statistics;
 import org.rocksdb.Status;
-import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -86,24 +78,6 @@ final class LogStore implements AutoCloseable {
         void addTo(WriteBatch batch) throws RocksDBException;
     }
 
-    /** The file format, pinned regardless of the RocksDB version. On disk: the previous release can read it too. */
-    private static final int FILE_FORMAT = 7;
-
-    /** Shorter entries are stored inline, because a blob reference would hardly be shorter. */
-    private static final int BLOB_MIN_BYTES = 64;
-
-    /** Number of flushes after which keys are compacted even without a purge. */
-    private static final int FLUSHES_MAX = 64;
-
-    private static final long CACHE_BYTES = 8L << 20;
-    private static final long WRITE_BUFFER_BYTES = 16L << 20;
-
-    /** All families, those being flushed included. */
-    private static final long WRITE_BUFFERS_BYTES = 2 * WRITE_BUFFER_BYTES;
-
-    /** Memory outside the Java heap that the log is built to stay below. */
-    static final long MEMORY_BYTES = CACHE_BYTES + WRITE_BUFFERS_BYTES;
-
     /** The key that encrypts entries. On disk, never change. */
     private static final KeyName KEY = new KeyName("log");
 
@@ -113,13 +87,12 @@ final class LogStore implements AutoCloseable {
     /** Held during a compaction, which takes seconds. Acquired before {@code lock}. */
     private final Lock compacting = new ReentrantLock();
 
-    private final List<RocksObject> owned = new ArrayList<>();
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
+    private final LogOptions options = new LogOptions();
     private final LogStatistics statistics;
     private final LatencyHistogram syncLatency = new LatencyHistogram();
     private final WriteOptions synced;
     private final CompactRangeOptions dropping;
-    private final LRUCache cache;
     private final SyncedPositions positions;
     private final AtomicBoolean markPurged = new AtomicBoolean();
     private RocksDB database;
@@ -129,19 +102,18 @@ final class LogStore implements AutoCloseable {
         this.directory = directory;
         this.ring = ring;
         this.positions = positions;
-        this.statistics = new LogStatistics(own(new Statistics()));
-        this.synced = own(new WriteOptions()).setSync(true);
+        this.statistics = new LogStatistics(options.own(new Statistics()));
+        this.synced = options.own(new WriteOptions()).setSync(true);
         // A compaction observes only a cancellation flag that was set up before it started.
-        this.dropping = own(new CompactRangeOptions()).setCanceled(false);
-        this.cache = own(new LRUCache(CACHE_BYTES));
+        this.dropping = options.own(new CompactRangeOptions()).setCanceled(false);
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-        descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, entryOptions()));
-        ColumnFamilyOptions familyOptions = familyOptions();
+        descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.entryOptions()));
+        ColumnFamilyOptions familyOptions = options.familyOptions();
         for (String name : List.of("configuration", "meta")) {
             descriptors.add(new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), familyOptions));
         }
         try {
-            database = RocksDB.open(databaseOptions(), directory.toString(), descriptors, families);
+            database = RocksDB.open(options.databaseOptions(statistics), directory.toString(), descriptors, families);
         } catch (RocksDBException e) {
             release();
             throw e;
@@ -195,73 +167,6 @@ final class LogStore implements AutoCloseable {
     private static boolean isFull(RocksDBException e) {
         boolean code = e.getStatus() != null && e.getStatus().getSubCode() == Status.SubCode.NoSpace;
         return code || String.valueOf(e.getMessage()).contains("No space left on device");
-    }
-
-    private <T extends RocksObject> T own(T object) {
-        owned.add(object);
-        return object;
-    }
-
-    /**
-     * Returns the options for recovering RocksDB's write-ahead log. A torn tail is normal after a crash and was never
-     * acknowledged; {@link LogInspection} has already checked for other corruption. Each log file records where the
-     * previous one ended, because a truncated file would otherwise leave an undetected gap.
-     */
-    static DBOptions recoveryOptions(WALRecoveryMode mode) {
-        Properties byName = new Properties();
-        byName.setProperty("track_and_verify_wals", "true"); // Java has no setter for it.
-        return DBOptions.getDBOptionsFromProps(byName).setWalRecoveryMode(mode);
-    }
-
-    private DBOptions databaseOptions() {
-        DBOptions options = own(recoveryOptions(WALRecoveryMode.PointInTimeRecovery));
-        options.setCreateIfMissing(true);
-        options.setCreateMissingColumnFamilies(true);
-        // Keeps the stored state a consistent prefix of all writes, whichever family was flushed.
-        options.setAtomicFlush(true);
-        options.setMaxBackgroundJobs(2);
-        // A flush is written back in steps, so that its fsync does not delay those of the log.
-        options.setBytesPerSync(256 << 10).setStrictBytesPerSync(true);
-        options.setDbWriteBufferSize(WRITE_BUFFERS_BYTES);
-        options.setStatistics(statistics.counters());
-        options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
-        options.setKeepLogFileNum(2);
-        options.setMaxLogFileSize(4L << 20);
-        options.setStatsDumpPeriodSec(0);
-        options.setStatsPersistPeriodSec(0);
-        return options;
-    }
-
-    private ColumnFamilyOptions familyOptions() {
-        BlockBasedTableConfig table = new BlockBasedTableConfig()
-                .setFormatVersion(FILE_FORMAT)
-                .setBlockCache(cache)
-                .setCacheIndexAndFilterBlocks(true);
-        return own(new ColumnFamilyOptions())
-                .setTableFormatConfig(table)
-                .setWriteBufferSize(WRITE_BUFFER_BYTES)
-                // Entries are read again only by a member that lags: not worth compressing twice on every node.
-                .setCompressionType(CompressionType.NO_COMPRESSION)
-                .setArenaBlockSize(256 * 1024);
-    }
-
-    /**
-     * Entries are written once, to blob files. Compactions move only their keys, and old blob files are deleted whole.
-     */
-    private ColumnFamilyOptions entryOptions() {
-        return familyOptions()
-                .setEnableBlobFiles(true)
-                .setMinBlobSize(BLOB_MIN_BYTES)
-                .setBlobFileSize(WRITE_BUFFER_BYTES)
-                // Otherwise one entry of a quiet group would pin a file that busy groups have filled. A purge keeps the
-                // entries since the previous purge, so it removes slightly less than the older half.
-                .setEnableBlobGarbageCollection(true)
-                .setBlobGarbageCollectionAgeCutoff(0.4)
-                .setBlobCompactionReadaheadSize(1 << 20)
-                // Compaction pays off only after a purge; see dropPurged.
-                .setLevel0FileNumCompactionTrigger(FLUSHES_MAX)
-                .setLevel0SlowdownWritesTrigger(2 * FLUSHES_MAX)
-                .setLevel0StopWritesTrigger(4 * FLUSHES_MAX);
     }
 
     /** The key of an entry; index {@code 0} and {@link Long#MAX_VALUE} bound a group. */
@@ -491,8 +396,6 @@ final class LogStore implements AutoCloseable {
             database.close();
             database = null;
         }
-        for (int i = owned.size() - 1; i >= 0; i--) {
-            owned.get(i).close();
-        }
+        options.close();
     }
 }

@@ -57,7 +57,7 @@ public final class RaftConsensus implements Consensus {
     static final int NODE = Integer.MAX_VALUE;
 
     /** The maximum off-heap memory of the log store. */
-    public static final long LOG_MEMORY_BYTES = LogStore.MEMORY_BYTES;
+    public static final long LOG_MEMORY_BYTES = LogOptions.MEMORY_BYTES;
 
     /** Flushes and exports. */
     private static final int STORAGE_THREADS = 4;

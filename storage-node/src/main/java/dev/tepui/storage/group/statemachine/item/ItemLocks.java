@@ -7,7 +7,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.TransactionCodec;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
-import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import java.util.UUID;
 
 /**
@@ -40,6 +40,6 @@ public record ItemLocks(int group) {
     }
 
     private byte[] diskKey(ItemKey key) {
-        return StoreLayout.lock(group, key.table(), key.hash(), key.key());
+        return TransactionLayout.lock(group, key.table(), key.hash(), key.key());
     }
 }

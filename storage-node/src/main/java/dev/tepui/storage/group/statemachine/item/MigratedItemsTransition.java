@@ -19,6 +19,7 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.MigrationCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import dev.tepui.storage.model.index.ItemVersion;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.migration.MigrationGate;
@@ -186,8 +187,8 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
                 !isEmpty(
                         view,
                         Family.TRANSACTIONS,
-                        StoreLayout.lock(group, table, 0, NO_KEY),
-                        StoreLayout.lock(group, table + 1, 0, NO_KEY)),
+                        TransactionLayout.lock(group, table, 0, NO_KEY),
+                        TransactionLayout.lock(group, table + 1, 0, NO_KEY)),
                 capture != null
                         && capture.isDelivered()
                         && isEmpty(

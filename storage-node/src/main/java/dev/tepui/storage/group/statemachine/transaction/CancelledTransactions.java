@@ -5,7 +5,7 @@ import dev.tepui.storage.group.statemachine.state.Epochs;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
-import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import java.util.UUID;
 
 /**
@@ -35,7 +35,7 @@ record CancelledTransactions(int group) {
 
     boolean contains(PointView view, UUID transaction, long index) {
         for (long epoch = EPOCHS.of(index); epoch >= EPOCHS.firstKept(index); epoch--) {
-            if (view.get(Family.TRANSACTIONS, StoreLayout.cancelled(group, epoch, transaction)) != null) {
+            if (view.get(Family.TRANSACTIONS, TransactionLayout.cancelled(group, epoch, transaction)) != null) {
                 return true;
             }
         }
@@ -44,7 +44,10 @@ record CancelledTransactions(int group) {
 
     void add(ApplyContext step, UUID transaction) {
         step.writes()
-                .put(Family.TRANSACTIONS, StoreLayout.cancelled(group, EPOCHS.of(step.index()), transaction), NOTHING);
+                .put(
+                        Family.TRANSACTIONS,
+                        TransactionLayout.cancelled(group, EPOCHS.of(step.index()), transaction),
+                        NOTHING);
     }
 
     /** Deletes the epochs that have left the window since the previous entry. */
@@ -53,7 +56,9 @@ record CancelledTransactions(int group) {
         long to = EPOCHS.firstKept(index);
         if (from < to) {
             writes.deleteRange(
-                    Family.TRANSACTIONS, StoreLayout.cancelledFrom(group, from), StoreLayout.cancelledFrom(group, to));
+                    Family.TRANSACTIONS,
+                    TransactionLayout.cancelledFrom(group, from),
+                    TransactionLayout.cancelledFrom(group, to));
         }
     }
 }

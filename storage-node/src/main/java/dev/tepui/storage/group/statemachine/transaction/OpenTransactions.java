@@ -5,7 +5,7 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
-import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -42,9 +42,9 @@ public final class OpenTransactions implements ReadView {
     public OpenTransactions(Store store, int group) {
         this.store = store;
         ranges = List.of(
-                range(StoreLayout.locksFrom(group), StoreLayout.locksEnd(group)),
-                range(StoreLayout.preparedFrom(group), StoreLayout.preparedEnd(group)),
-                range(StoreLayout.commitmentsFrom(group), StoreLayout.commitmentsEnd(group)));
+                range(TransactionLayout.locksFrom(group), TransactionLayout.locksEnd(group)),
+                range(TransactionLayout.preparedFrom(group), TransactionLayout.preparedEnd(group)),
+                range(TransactionLayout.commitmentsFrom(group), TransactionLayout.commitmentsEnd(group)));
         for (Store.Range range : ranges) {
             try (Cursor cursor = store.scan(Family.TRANSACTIONS, range.from(), range.to(), true)) {
                 while (cursor.next()) {

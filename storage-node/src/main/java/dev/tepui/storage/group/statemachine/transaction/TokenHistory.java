@@ -7,7 +7,7 @@ import dev.tepui.storage.model.command.ReadReply.UsedToken;
 import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
-import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 
 /**
  * Stores the client request tokens of the last few minutes, either of transactions committed in this group or of
@@ -17,7 +17,7 @@ import dev.tepui.storage.model.encoding.StoreLayout;
  * period is used and none of its own tokens can still be valid. Time is taken from the transactions and never decreases
  * here: a token dated before the newest period is stored in the newest period.
  */
-public record TokenHistory(int group, StoreLayout.Tokens kind) {
+public record TokenHistory(int group, TransactionLayout.Tokens kind) {
     /** How long a token is remembered. Source: DynamoDB's API reference, TransactWriteItems, ClientRequestToken. */
     static final long VALID_MILLIS = 600_000;
 
@@ -31,7 +31,7 @@ public record TokenHistory(int group, StoreLayout.Tokens kind) {
     public UsedToken find(PointView view, Transaction.Token token) {
         long newest = Math.max(newest(view), period(token.atMillis()));
         for (long period = newest; period > newest - PERIODS; period--) {
-            byte[] value = view.get(Family.TRANSACTIONS, StoreLayout.token(group, kind, period, token.value()));
+            byte[] value = view.get(Family.TRANSACTIONS, TransactionLayout.token(group, kind, period, token.value()));
             if (value != null) {
                 UsedToken used = TransactionRecords.decodeUsedToken(value);
                 return token.atMillis() - used.atMillis() < VALID_MILLIS ? used : null;
@@ -48,23 +48,23 @@ public record TokenHistory(int group, StoreLayout.Tokens kind) {
             step.writes()
                     .put(
                             Family.TRANSACTIONS,
-                            StoreLayout.newestTokens(group, kind),
+                            TransactionLayout.newestTokens(group, kind),
                             new BinaryWriter(8).putLong(newest).toByteArray());
             step.writes()
                     .deleteRange(
                             Family.TRANSACTIONS,
-                            StoreLayout.tokensFrom(group, kind, 0),
-                            StoreLayout.tokensFrom(group, kind, Math.max(0, newest - PERIODS + 1)));
+                            TransactionLayout.tokensFrom(group, kind, 0),
+                            TransactionLayout.tokensFrom(group, kind, Math.max(0, newest - PERIODS + 1)));
         }
         step.writes()
                 .put(
                         Family.TRANSACTIONS,
-                        StoreLayout.token(group, kind, newest, token.value()),
+                        TransactionLayout.token(group, kind, newest, token.value()),
                         TransactionRecords.encode(use));
     }
 
     private long newest(PointView view) {
-        byte[] value = view.get(Family.TRANSACTIONS, StoreLayout.newestTokens(group, kind));
+        byte[] value = view.get(Family.TRANSACTIONS, TransactionLayout.newestTokens(group, kind));
         return value == null ? 0 : new BinaryReader(value).getLong();
     }
 

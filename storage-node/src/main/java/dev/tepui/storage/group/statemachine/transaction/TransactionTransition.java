@@ -20,7 +20,7 @@ import dev.tepui.storage.model.command.ReadReply.UsedToken;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Prepared.Stage;
 import dev.tepui.storage.model.command.Transaction;
-import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,8 +56,8 @@ public record TransactionTransition(
                 new GroupTime(shard.group()),
                 items,
                 locks,
-                new TokenHistory(shard.group(), StoreLayout.Tokens.USED),
-                new TokenHistory(shard.group(), StoreLayout.Tokens.CLAIMED),
+                new TokenHistory(shard.group(), TransactionLayout.Tokens.USED),
+                new TokenHistory(shard.group(), TransactionLayout.Tokens.CLAIMED),
                 new CancelledTransactions(shard.group()));
     }
 
@@ -289,14 +289,14 @@ public record TransactionTransition(
         return new ReadReply.TransactionsAre(
                 list(
                         view,
-                        StoreLayout.preparedFrom(group),
-                        StoreLayout.preparedEnd(group),
+                        TransactionLayout.preparedFrom(group),
+                        TransactionLayout.preparedEnd(group),
                         most,
                         TransactionTransition::part),
                 list(
                         view,
-                        StoreLayout.commitmentsFrom(group),
-                        StoreLayout.commitmentsEnd(group),
+                        TransactionLayout.commitmentsFrom(group),
+                        TransactionLayout.commitmentsEnd(group),
                         most,
                         TransactionRecords::decodeCommitment));
     }
@@ -305,8 +305,8 @@ public record TransactionTransition(
     public static List<UUID> prepared(int group, ReadView view, int most) {
         return list(
                 view,
-                StoreLayout.preparedFrom(group),
-                StoreLayout.preparedEnd(group),
+                TransactionLayout.preparedFrom(group),
+                TransactionLayout.preparedEnd(group),
                 most,
                 value -> TransactionRecords.decodePrepared(value).transaction().id());
     }
@@ -341,10 +341,10 @@ public record TransactionTransition(
     }
 
     private byte[] commitmentKey(UUID id) {
-        return StoreLayout.commitment(shard.group(), id);
+        return TransactionLayout.commitment(shard.group(), id);
     }
 
     private byte[] preparedKey(UUID id) {
-        return StoreLayout.prepared(shard.group(), id);
+        return TransactionLayout.prepared(shard.group(), id);
     }
 }

@@ -254,7 +254,7 @@ class GroupLogStorageTest {
         flush();
         store.close();
         List<ColumnFamilyHandle> families = new ArrayList<>();
-        try (DBOptions options = LogStore.recoveryOptions(WALRecoveryMode.PointInTimeRecovery);
+        try (DBOptions options = LogOptions.recoveryOptions(WALRecoveryMode.PointInTimeRecovery);
                 ColumnFamilyOptions plain = new ColumnFamilyOptions();
                 RocksDB database = RocksDB.open(
                         options,

@@ -8,6 +8,7 @@ import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.property.Seed;
 import java.util.ArrayList;
@@ -37,10 +38,10 @@ class OpenTransactionsTest {
         Bytes item = new Bytes(new byte[] {(byte) name});
         return Stream.of(
                 new Key(Family.ITEMS, StoreLayout.item(1, name, item)),
-                new Key(Family.TRANSACTIONS, StoreLayout.lock(GROUP, 1, name, item)),
-                new Key(Family.TRANSACTIONS, StoreLayout.prepared(GROUP, id)),
-                new Key(Family.TRANSACTIONS, StoreLayout.commitment(GROUP, id)),
-                new Key(Family.TRANSACTIONS, StoreLayout.cancelled(GROUP, 0, id)));
+                new Key(Family.TRANSACTIONS, TransactionLayout.lock(GROUP, 1, name, item)),
+                new Key(Family.TRANSACTIONS, TransactionLayout.prepared(GROUP, id)),
+                new Key(Family.TRANSACTIONS, TransactionLayout.commitment(GROUP, id)),
+                new Key(Family.TRANSACTIONS, TransactionLayout.cancelled(GROUP, 0, id)));
     }
 
     @Test
@@ -78,8 +79,11 @@ class OpenTransactionsTest {
 
     private static List<Bytes> prepared(ReadView view) {
         List<Bytes> found = new ArrayList<>();
-        try (Cursor cursor =
-                view.scan(Family.TRANSACTIONS, StoreLayout.preparedFrom(GROUP), StoreLayout.preparedEnd(GROUP), true)) {
+        try (Cursor cursor = view.scan(
+                Family.TRANSACTIONS,
+                TransactionLayout.preparedFrom(GROUP),
+                TransactionLayout.preparedEnd(GROUP),
+                true)) {
             while (cursor.next()) {
                 found.add(new Bytes(cursor.key()));
                 found.add(new Bytes(cursor.value()));

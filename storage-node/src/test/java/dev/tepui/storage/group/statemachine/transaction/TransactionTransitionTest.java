@@ -22,7 +22,7 @@ import dev.tepui.storage.model.command.Reply.TokenRejected.Problem;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.encoding.KeyCodec;
-import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.encoding.TransactionLayout;
 import dev.tepui.storage.model.item.Bytes;
 import java.nio.file.Path;
 import java.util.List;
@@ -142,9 +142,9 @@ class TransactionTransitionTest {
         group.apply(new Command.MarkTime(5_000));
         group.apply(commit(transaction(OTHER_ID), A));
 
-        assertThat(store.get(Family.TRANSACTIONS, StoreLayout.commitment(0, ID)))
+        assertThat(store.get(Family.TRANSACTIONS, TransactionLayout.commitment(0, ID)))
                 .startsWith(1);
-        assertThat(store.get(Family.TRANSACTIONS, StoreLayout.commitment(0, OTHER_ID)))
+        assertThat(store.get(Family.TRANSACTIONS, TransactionLayout.commitment(0, OTHER_ID)))
                 .startsWith(2);
     }
 
@@ -233,7 +233,7 @@ class TransactionTransitionTest {
     }
 
     private static byte[] tokenKey(long atMillis, String token) {
-        return StoreLayout.token(0, StoreLayout.Tokens.USED, atMillis / TokenHistory.PERIOD_MILLIS, token);
+        return TransactionLayout.token(0, TransactionLayout.Tokens.USED, atMillis / TokenHistory.PERIOD_MILLIS, token);
     }
 
     private void done(Transaction transaction) {
