@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,11 +28,15 @@ final class ResourceSamples {
     /** The limit for the mean of the last third of a series, relative to that of the middle third. */
     private static final double GROWTH_MAX = 1.1;
 
+    /** Logs and objects are deleted in cycles that are almost as long as a third, so their means vary more. */
+    private static final double DIRECTORY_GROWTH_MAX = 1.25;
+
     private static final double MIB = 1 << 20;
     private static final Pattern LIVE_BYTES = Pattern.compile("^Total +\\d+ +(\\d+)$", Pattern.MULTILINE);
 
     private final Path histograms;
     private final Map<String, List<Double>> series = new LinkedHashMap<>();
+    private final Set<String> ofDirectories = new HashSet<>();
 
     /** @param histograms the directory for heap histograms, which show what has grown */
     ResourceSamples(Path histograms) {
@@ -76,6 +82,7 @@ final class ResourceSamples {
                 throw failure;
             }
         });
+        ofDirectories.addAll(List.of(name + ": files", name + ": MiB"));
         add(name + ": files", sizes.getCount());
         add(name + ": MiB", sizes.getSum() / MIB);
     }
@@ -95,7 +102,8 @@ final class ResourceSamples {
     /** The names of the series that have not reached a plateau. */
     List<String> growing() {
         return series.keySet().stream()
-                .filter(name -> mean(name, 2) > GROWTH_MAX * mean(name, 1))
+                .filter(name -> mean(name, 2)
+                        > (ofDirectories.contains(name) ? DIRECTORY_GROWTH_MAX : GROWTH_MAX) * mean(name, 1))
                 .toList();
     }
 

@@ -22,6 +22,9 @@ public final class ArchiveMaintenance {
 
     private static final long BEGIN_MILLIS = 1_000;
 
+    /** How soon a new leader runs a rare task. Otherwise it would never run while leaders change more often. */
+    private static final long STANDBY_MAX_MILLIS = 60_000;
+
     /** Lanes whose work takes longer the more data there is. */
     private static final Set<ArchiveThreads.Lane> LONG_RUNNING =
             Set.of(ArchiveThreads.Lane.LARGE_COPIES, ArchiveThreads.Lane.BACKUPS, ArchiveThreads.Lane.REMOVALS);
@@ -42,6 +45,7 @@ public final class ArchiveMaintenance {
     private final ArchiveContext parts;
     private final Map<ArchiveTask, PeriodicTask> tasks = new LinkedHashMap<>();
     private final Map<ArchiveTask, StoreFailure> storeFailures = new ConcurrentHashMap<>();
+    private final Set<ArchiveTask> skipped = ConcurrentHashMap.newKeySet();
 
     /** Creates the tasks that need an object store. */
     static ArchiveMaintenance ofStore(ArchiveContext parts, ScratchSpace.Factory scratch, PoolStateWriter states) {
@@ -89,6 +93,9 @@ public final class ArchiveMaintenance {
 
     private PeriodicTask taskOf(ArchiveTask chore) {
         PeriodicTask task = new PeriodicTask(chore.name(), chore.periodMillis(), parts.scheduler(), () -> run(chore))
+                .withDelay(() -> skipped.remove(chore)
+                        ? Math.min(chore.periodMillis(), STANDBY_MAX_MILLIS)
+                        : chore.periodMillis())
                 .withRetryDelay(RETRY_MILLIS);
         return LONG_RUNNING.contains(chore.lane()) ? task.withLongRuns() : task;
     }
@@ -98,6 +105,7 @@ public final class ArchiveMaintenance {
             return CompletableFuture.runAsync(
                     () -> runAndRecord(chore), run -> parts.threads().execute(chore.lane(), run));
         }
+        skipped.add(chore);
         storeFailures.remove(chore);
         return CompletableFuture.completedFuture(null);
     }

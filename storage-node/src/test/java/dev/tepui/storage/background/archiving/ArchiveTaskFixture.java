@@ -55,6 +55,8 @@ final class ArchiveTaskFixture {
     final UrgentArchiveLease urgency;
     final List<String> restarted = new ArrayList<>();
 
+    boolean leads = true;
+
     /** Supplies the latest catalogue to a task; tests replace it to interleave changes. */
     Supplier<Catalogue> latest = this::catalogue;
 
@@ -93,7 +95,7 @@ final class ArchiveTaskFixture {
                         this::catalogue,
                         () -> CompletableFuture.completedFuture(latest.get()),
                         () -> OptionalLong.of(time.nowMillis())),
-                group -> true,
+                group -> leads,
                 time,
                 new SameThread(),
                 new ArchiveContext.Location(storeOrNull, () -> Optional.of(pool)),
