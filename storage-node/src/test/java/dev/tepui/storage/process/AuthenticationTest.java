@@ -21,10 +21,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +60,13 @@ class AuthenticationTest {
     private static final int API = 8000;
     private static final int ADMIN = 8020;
 
+    private record Read(String address, long startNanos, CompletableFuture<Long> endNanos) {
+        boolean hasTimedOutAfter(long nanos) {
+            long end = endNanos.getNow(System.nanoTime());
+            return end - nanos >= 0 && end - startNanos >= LEADER_TIMEOUT.toNanos();
+        }
+    }
+
     @TempDir
     Path directory;
 
@@ -64,6 +74,7 @@ class AuthenticationTest {
     private final HttpClient http =
             vertx.createHttpClient(new HttpClientOptions(), new PoolOptions().setHttp1MaxSize(CLIENTS));
     private final List<NodeInProcess> nodes = new ArrayList<>();
+    private final Queue<Read> reads = new ConcurrentLinkedQueue<>();
 
     @BeforeEach
     void startPool() {
@@ -146,20 +157,44 @@ class AuthenticationTest {
             session.put("user", string("user-" + round));
         }
 
+        long loginNanos = System.nanoTime();
         call(address, "PutItem", new JsonObject().put("TableName", "sessions").put("Item", session));
-        assertThat(readFresh(address, byKey)).as("after login %d", round).contains("\"round-" + round + "\"");
+        checkRead(
+                address,
+                byKey,
+                loginNanos,
+                item -> assertThat(item).as("after login %d", round).contains("\"round-" + round + "\""));
         if (isNew) {
             awaitInIndex(address, round);
         }
+        long logoutNanos = System.nanoTime();
         call(address, "DeleteItem", byKey);
-        assertThat(readFresh(address, byKey)).as("after logout %d", round).isEqualTo("{}");
+        checkRead(
+                address,
+                byKey,
+                logoutNanos,
+                item -> assertThat(item).as("after logout %d", round).isEqualTo("{}"));
     }
 
-    /** Discards a response that took so long that the member may have stopped waiting for the leader. */
-    private String readFresh(String address, JsonObject byKey) {
-        long started = System.nanoTime();
-        String response = call(address, "GetItem", byKey);
-        return System.nanoTime() - started < LEADER_TIMEOUT.toNanos() ? response : readFresh(address, byKey);
+    /**
+     * The first read must be fresh, unless any read of the member has waited for a leader in vain since the write
+     * began. The member then stops waiting until the group has a leader again.
+     */
+    private void checkRead(String address, JsonObject byKey, long writeNanos, Consumer<String> check) {
+        String item = read(address, byKey);
+        if (reads.stream().anyMatch(read -> read.address().equals(address) && read.hasTimedOutAfter(writeNanos))) {
+            await().atMost(PATIENCE).untilAsserted(() -> check.accept(read(address, byKey)));
+        } else {
+            check.accept(item);
+        }
+    }
+
+    private String read(String address, JsonObject byKey) {
+        Read read = new Read(address, System.nanoTime(), new CompletableFuture<>());
+        reads.add(read);
+        String item = call(address, "GetItem", byKey);
+        read.endNanos().complete(System.nanoTime());
+        return item;
     }
 
     /** An index is eventually consistent, as in DynamoDB. */
