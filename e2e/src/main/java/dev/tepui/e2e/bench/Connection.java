@@ -16,8 +16,9 @@ import java.nio.channels.SocketChannel;
  */
 abstract class Connection implements AutoCloseable {
     private final InetSocketAddress address;
-    private final SocketChannel socket;
-    private final ByteChannel channel;
+    private final boolean overTls;
+    private SocketChannel socket;
+    private ByteChannel channel;
     private SelectionKey key;
     private ByteBuffer out;
     private ByteBuffer in = ByteBuffer.allocate(16 * 1024);
@@ -30,6 +31,11 @@ abstract class Connection implements AutoCloseable {
 
     Connection(InetSocketAddress address, boolean overTls) throws IOException {
         this.address = address;
+        this.overTls = overTls;
+        connect();
+    }
+
+    private void connect() throws IOException {
         socket = SocketChannel.open(address);
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel = overTls ? new TlsChannel(socket) : socket;
@@ -55,6 +61,10 @@ abstract class Connection implements AutoCloseable {
 
     /** Sends a request whose latency counts from {@code from}, a reading of {@link System#nanoTime()}. */
     void send(byte[] request, long from) throws IOException {
+        if (!isOpen()) {
+            connect();
+            register(key.selector());
+        }
         out = ByteBuffer.wrap(request);
         // Keep what followed the last response: an HTTP/2 server sends control frames at any time.
         in.flip().position(total).compact();
@@ -97,6 +107,9 @@ abstract class Connection implements AutoCloseable {
             }
             if (inFlight && total >= 0 && in.position() >= total) {
                 inFlight = false;
+                if (isLastResponse()) {
+                    close();
+                }
                 return true;
             }
             if (in.hasRemaining()) {
@@ -121,6 +134,11 @@ abstract class Connection implements AutoCloseable {
 
     /** Whether the last response reports success. */
     abstract boolean isSuccess();
+
+    /** Whether the server closes the connection after the response. The next request then opens a new one. */
+    boolean isLastResponse() {
+        return false;
+    }
 
     /** Returns the error text of the last response. */
     String error() {

@@ -14,6 +14,7 @@ final class HttpConnection extends Connection {
     private static final int TLS_PORT = 8443;
 
     private int status;
+    private boolean isLastResponse;
 
     HttpConnection(InetSocketAddress address) throws IOException {
         super(address, address.getPort() == TLS_PORT);
@@ -22,6 +23,11 @@ final class HttpConnection extends Connection {
     @Override
     boolean isSuccess() {
         return status == OK;
+    }
+
+    @Override
+    boolean isLastResponse() {
+        return isLastResponse;
     }
 
     @Override
@@ -35,7 +41,8 @@ final class HttpConnection extends Connection {
         if (headEnd < 0) {
             return -1;
         }
-        String head = new String(bytes, 0, headEnd, StandardCharsets.US_ASCII);
+        String head = new String(bytes, 0, headEnd, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT);
+        isLastResponse = head.contains("\r\nconnection: close");
         status = Integer.parseInt(head.substring(9, 12));
         return headEnd + HEAD_END_LENGTH + contentLength(head);
     }
@@ -50,15 +57,14 @@ final class HttpConnection extends Connection {
     }
 
     private static int contentLength(String head) throws IOException {
-        String lower = head.toLowerCase(Locale.ROOT);
-        int at = lower.indexOf("\r\ncontent-length:");
+        int at = head.indexOf("\r\ncontent-length:");
         if (at < 0) {
             throw new IOException("the response has no Content-Length: " + head);
         }
         int from = at + "\r\ncontent-length:".length();
-        int to = lower.indexOf("\r\n", from);
+        int to = head.indexOf("\r\n", from);
         return Integer.parseInt(
-                lower.substring(from, to < 0 ? lower.length() : to).strip());
+                head.substring(from, to < 0 ? head.length() : to).strip());
     }
 
     @Override

@@ -87,11 +87,12 @@ public final class DynamoDbClients {
         return client(
                 endpoint,
                 AwsRetryStrategy.doNotRetry(),
-                Apache5HttpClient.builder()
-                        .localAddress(source)
-                        .maxConnections(CONNECTIONS_MAX)
-                        .connectionTimeout(patience)
-                        .socketTimeout(patience));
+                poolingHttpClient(patience).localAddress(source));
+    }
+
+    /** A standard client that keeps all its connections open, as the SDK's default HTTP client does. */
+    public static DynamoDbClient pooling(URI endpoint) {
+        return client(endpoint, retries(), poolingHttpClient(PATIENCE));
     }
 
     /** An asynchronous client, which retries transient errors. */
@@ -142,6 +143,13 @@ public final class DynamoDbClients {
     private static UrlConnectionHttpClient.Builder httpClient(Duration patience) {
         return UrlConnectionHttpClient.builder()
                 .connectionTimeout(Duration.ofSeconds(2))
+                .socketTimeout(patience);
+    }
+
+    private static Apache5HttpClient.Builder poolingHttpClient(Duration patience) {
+        return Apache5HttpClient.builder()
+                .maxConnections(CONNECTIONS_MAX)
+                .connectionTimeout(patience)
                 .socketTimeout(patience);
     }
 }

@@ -169,9 +169,13 @@ final class RealCluster implements AutoCloseable {
 
     /** A client of the pool of a namespace, by the address of its Service; the caller closes it. */
     DynamoDbClient dynamoDb(String namespace) {
+        return DynamoDbClients.of(endpoint(namespace));
+    }
+
+    URI endpoint(String namespace) {
         String address =
                 run("kubectl get service default --namespace " + namespace + " -o jsonpath='{.spec.clusterIP}'");
-        return DynamoDbClients.of(URI.create("http://" + address + ":8000"));
+        return URI.create("http://" + address + ":8000");
     }
 
     /** The process of a pod's only container, to be killed or frozen. */

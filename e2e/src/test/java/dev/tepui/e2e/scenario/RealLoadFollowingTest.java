@@ -1,9 +1,13 @@
 package dev.tepui.e2e.scenario;
 
+import java.util.function.ToLongFunction;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.client.DynamoDbClients;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +33,10 @@ class RealLoadFollowingTest {
     /** A pool scales in after half an hour. */
     private static final Duration PATIENCE = Duration.ofMinutes(40);
 
+    /** A share of one cell's highest rate. Without batching, half of that rate already takes all its CPU time. */
+    private static final double LOW_LOAD = 0.1;
+
+    private final List<MixedLoad> loads = new ArrayList<>();
     private RealCluster cluster;
     private String pool;
 
@@ -40,46 +48,53 @@ class RealLoadFollowingTest {
         String namespace = cluster.newPool("load");
         pool = " storagepool default --namespace " + namespace;
         cluster.apply(namespace, Manifests.tableWithIndexAlone(TABLE));
-        try (DynamoDbClient client = cluster.dynamoDb(namespace);
+        try (DynamoDbClient client = DynamoDbClients.pooling(cluster.endpoint(namespace));
                 Ledger ledger = new Ledger(client, "orders")) {
             ledger.awaitMore(1_000);
             ledger.stop();
             cluster.run("kubectl patch" + pool + " --type=merge -p '" + SMALL_MEMBERS + "'");
             awaitThat("the members have restarted", this::isSettled);
-            try (MixedLoad load = new MixedLoad(client, client, TABLE);
-                    Counters counters = new Counters(client, "orders", Duration.ofSeconds(1))) {
-                varyLoad(load, new Phases(counters::latencies));
+            try (Counters counters = new Counters(client, "orders", Duration.ofSeconds(1))) {
+                varyLoad(client, new Phases(counters::latencies));
                 counters.stop();
                 ItemWitness items = new ItemWitness(client, "orders", counters);
                 items.poll();
                 items.assertRight();
                 ledger.assertNothingLost();
-                load.assertNoAnomalies();
-                assertThat(load.failures()).as("calls that failed").isZero();
                 assertThat(counters.failures()).allMatch(MixedLoad::isThrottling);
+            } finally {
+                loads.forEach(MixedLoad::close);
             }
         }
+        loads.forEach(MixedLoad::assertNoAnomalies);
+        assertThat(total(MixedLoad::failures)).as("calls that failed").isZero();
         cluster.deleteNamespace(namespace);
     }
 
-    private void varyLoad(MixedLoad load, Phases phases) {
-        // The first slice warms up the members.
-        rate(load);
-        double oneCell = rate(load);
-        load.limitTo(oneCell / 2);
+    private void varyLoad(DynamoDbClient client, Phases phases) {
+        MixedLoad load = new MixedLoad(client, client, TABLE);
+        loads.add(load);
+        double oneCell = rateAfterWarmUp();
+        load.limitTo(LOW_LOAD * oneCell);
+        rate();
         phases.begin();
-        rate(load);
-        phases.end("one cell at half of its capacity");
+        rate();
+        phases.end("one cell at the low load");
 
         cluster.run("kubectl patch" + pool + " --type=merge -p '" + AUTOSCALING + "'");
-        load.limitTo(3 * oneCell);
-        awaitThat("the pool serves the load", () -> rate(load) > 0.9 * 3 * oneCell && isSettled());
+        List<MixedLoad> more = List.of(new MixedLoad(client, client, TABLE), new MixedLoad(client, client, TABLE));
+        loads.addAll(more);
+        loads.forEach(each -> each.limitTo(oneCell));
+        awaitThat("the pool serves the load", () -> rate() > 0.9 * 3 * oneCell && isSettled());
         phases.end("the pool grows");
         int peak = cells();
-        rate(load);
+        rate();
         phases.end(peak + " cells at the full load");
 
-        load.limitTo(oneCell / 2);
+        more.forEach(MixedLoad::close);
+        load.limitTo(LOW_LOAD * oneCell);
+        rate();
+        phases.begin();
         awaitThat("the pool scales in", () -> cells() < peak);
         phases.end(peak + " cells at the low load");
         awaitThat("the groups have moved", this::isSettled);
@@ -87,13 +102,28 @@ class RealLoadFollowingTest {
         System.out.println(phases);
     }
 
-    private double rate(MixedLoad load) {
-        double rate =
-                load.rateDuring(() -> await().pollDelay(SLICE).atMost(PATIENCE).until(() -> true));
+    /** Members with so little CPU time need minutes to compile their code. */
+    private double rateAfterWarmUp() {
+        double best = 0;
+        for (double rate = rate(); rate > 1.1 * best; rate = rate()) {
+            best = rate;
+        }
+        return best;
+    }
+
+    /** Returns the successful calls per second during the next slice. */
+    private double rate() {
+        long before = total(MixedLoad::successes);
+        await().pollDelay(SLICE).atMost(PATIENCE).until(() -> true);
+        double rate = (total(MixedLoad::successes) - before) / (double) SLICE.toSeconds();
         System.out.printf(
                 "cells %d: %.0f calls/s, %d throttled and %d failed so far%n",
-                cells(), rate, load.throttled(), load.failures());
+                cells(), rate, total(MixedLoad::throttled), total(MixedLoad::failures));
         return rate;
+    }
+
+    private long total(ToLongFunction<MixedLoad> counter) {
+        return loads.stream().mapToLong(counter).sum();
     }
 
     private int cells() {

@@ -11,7 +11,8 @@ import java.time.Duration;
  * @param eventLoops the number of threads that serve connections, at least 1
  * @param inFlightMax the maximum number of concurrent requests per event loop; further requests are throttled
  * @param requestTimeout the time allowed for a request's body to arrive after its headers
- * @param idleTimeout a connection without a complete request for this long is closed, even if bytes trickle in
+ * @param idleTimeout a connection without a complete request for this long is closed, even if bytes trickle in; a busy
+ *     HTTP connection expires after once to twice this time
  * @param largeRequestsMaxBytes the memory budget shared by all requests above 64 KiB, for bodies, items read and unsent
  *     responses; bodies and reads that exceed it are throttled
  */

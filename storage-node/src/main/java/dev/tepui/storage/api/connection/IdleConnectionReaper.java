@@ -4,16 +4,21 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /**
  * Closes the connections of one event loop on which no complete request arrives for too long, or which stall in the
  * middle of a body. Only completed requests count as progress, so a client that trickles bytes gains nothing. A single
- * timer checks all connections once a second, instead of one timer per request. Not thread-safe.
+ * timer checks all connections once a second, instead of one timer per request. It also determines when a busy
+ * connection is {@linkplain State#isExpired expired}. Not thread-safe.
  *
  * @param <C> the connection type, compared by identity
  */
 public final class IdleConnectionReaper<C> {
+    /** So few requests then wait for a new connection that the p99 latency is not affected. */
+    private static final int RESPONSES_BEFORE_EXPIRY = 200;
+
     private final long requestTimeoutNanos;
     private final long idleTimeoutNanos;
     private final Consumer<C> close;
@@ -30,6 +35,16 @@ public final class IdleConnectionReaper<C> {
         private final List<Reading> reading = new ArrayList<>(1);
 
         private int inFlight;
+        private long responses;
+        private long expiryNanos;
+
+        /**
+         * Whether the next response should close the connection. A Kubernetes Service distributes connections, not
+         * requests, so new and restarted members get their share of the requests only when clients reconnect.
+         */
+        public boolean isExpired(long nowNanos) {
+            return responses >= RESPONSES_BEFORE_EXPIRY && nowNanos - expiryNanos > 0;
+        }
 
         /** Records that a request has started to arrive. {@code body} identifies it. */
         public void bodyBegins(Object body, long nowNanos) {
@@ -55,6 +70,7 @@ public final class IdleConnectionReaper<C> {
 
         /** Records a response that needed no operation. */
         public void responded(long nowNanos) {
+            responses++;
             waitingSinceNanos = nowNanos;
         }
     }
@@ -70,6 +86,8 @@ public final class IdleConnectionReaper<C> {
     public State add(C connection, long nowNanos) {
         State state = new State();
         state.waitingSinceNanos = nowNanos;
+        // The spread keeps the connections of a client from expiring together.
+        state.expiryNanos = nowNanos + ThreadLocalRandom.current().nextLong(idleTimeoutNanos, 2 * idleTimeoutNanos);
         connections.put(connection, state);
         return state;
     }

@@ -111,7 +111,11 @@ final class ApiExchanges implements AutoCloseable {
     void begin(HttpServerRequest request) {
         IdleConnectionReaper.State connection = watch.of(request.connection());
         RequestBody body = new RequestBody(new RequestMemory(budget));
-        connection.bodyBegins(body, System.nanoTime());
+        long now = System.nanoTime();
+        connection.bodyBegins(body, now);
+        if (connection.isExpired(now)) {
+            request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        }
         request.exceptionHandler(broken -> {
             connection.bodyEnds(body);
             body.forget();

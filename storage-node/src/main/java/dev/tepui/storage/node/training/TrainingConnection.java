@@ -22,10 +22,18 @@ final class TrainingConnection implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
     private static final String LENGTH = "content-length:";
 
-    private final Socket socket;
-    private final InputStream in;
+    private final SocketFactory sockets;
+    private final InetSocketAddress address;
+    private Socket socket;
+    private InputStream in;
 
     TrainingConnection(SocketFactory sockets, InetSocketAddress address) throws IOException {
+        this.sockets = sockets;
+        this.address = address;
+        connect();
+    }
+
+    private void connect() throws IOException {
         socket = sockets.createSocket();
         socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.connect(address);
@@ -52,12 +60,18 @@ final class TrainingConnection implements AutoCloseable {
         socket.getOutputStream().write(identified.getBytes(StandardCharsets.UTF_8));
         String status = readLine();
         int length = 0;
+        boolean isLast = false;
         for (String header = readLine(); !header.isEmpty(); header = readLine()) {
+            isLast |= header.equalsIgnoreCase("connection: close");
             if (header.regionMatches(true, 0, LENGTH, 0, LENGTH.length())) {
                 length = Integer.parseInt(header.substring(LENGTH.length()).strip());
             }
         }
         byte[] body = in.readNBytes(length);
+        if (isLast) {
+            close();
+            connect();
+        }
         return status.startsWith("HTTP/1.1 200") ? null : status + " " + new String(body, StandardCharsets.UTF_8);
     }
 

@@ -55,6 +55,25 @@ class BadConnectionsTest {
         }
     }
 
+    /** The client then reconnects, possibly to a member that did not exist when it started. */
+    @Test
+    void shouldCloseAnOldBusyConnectionAfterAResponseThatAnnouncesIt() throws IOException {
+        long start = System.nanoTime();
+        try (RawConnection connection = new RawConnection(server.port(), Duration.ofSeconds(20))) {
+            int responses = 0;
+            RawConnection.Response response;
+            do {
+                response = connection.send(HEAD + "Content-Length: 2\r\n\r\n{}").read();
+                assertThat(response.status()).isEqualTo(200);
+                responses++;
+            } while (!response.closes());
+
+            assertThat(connection.isClosedByServer()).isTrue();
+            assertThat(responses).isGreaterThan(200);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(2));
+        }
+    }
+
     @Test
     void shouldSurviveAClientThatDisconnectsMidRequest() throws IOException {
         for (int i = 0; i < 20; i++) {
