@@ -60,7 +60,7 @@ crds: ## Generate the custom resource definitions in crds/ and the chart from th
 	@build/mvn -q -pl crds test -Dtest=CommittedCrdsTest -Dcrds.update=true
 
 docs: ## Generate the reference pages in docs/reference from the code
-	@build/mvn -q -Dquick -pl crds,storage-node,operator test -Dtest='*ReferenceTest' -Ddocs.update=true
+	@build/mvn -q -Dquick -pl crds,admin-api,storage-node,operator test -Dtest='*ReferenceTest' -Ddocs.update=true
 
 format: ## Format the Java code
 	@build/mvn -q spotless:apply

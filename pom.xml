@@ -24,6 +24,7 @@
 
   <modules>
     <module>crds</module>
+    <module>admin-api</module>
     <module>storage-node</module>
     <module>operator</module>
     <module>cli</module>

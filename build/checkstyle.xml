@@ -16,7 +16,7 @@
   <!-- These records mirror a resource, a JSON body or the environment, which dictates their components. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="RecordComponentNumber"/>
-    <property name="files" value="[/\\](crd[/\\].*|nodeclient[/\\].*|Configuration|ResourceType)\.java$"/>
+    <property name="files" value="[/\\](crd[/\\].*|tepui[/\\]admin[/\\].*|Configuration|ResourceType)\.java$"/>
   </module>
   <!-- These records are older than the limit. Do not add to this list. -->
   <module name="SuppressionSingleFilter">

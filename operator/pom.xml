@@ -46,6 +46,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.tepui</groupId>
+      <artifactId>tepui-admin-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.tepui</groupId>
       <artifactId>tepui-crds</artifactId>
       <version>${project.version}</version>
     </dependency>

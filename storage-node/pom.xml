@@ -21,6 +21,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.tepui</groupId>
+      <artifactId>tepui-admin-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
       <version>${vertx.version}</version>
@@ -419,7 +424,7 @@
           <execution>
             <!-- A node runs from a directory of jars: the image copies it, the local cluster uses it in place. -->
             <id>runtime-libraries</id>
-            <phase>process-classes</phase>
+            <phase>package</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>

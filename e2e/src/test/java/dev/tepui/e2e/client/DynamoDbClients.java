@@ -90,9 +90,14 @@ public final class DynamoDbClients {
                 poolingHttpClient(patience).localAddress(source));
     }
 
-    /** A standard client that keeps all its connections open, as the SDK's default HTTP client does. */
+    /** A client with the SDK's default retries and its default HTTP client, which keeps all connections open. */
     public static DynamoDbClient pooling(URI endpoint) {
-        return client(endpoint, retries(), poolingHttpClient(PATIENCE));
+        return DynamoDbClient.builder()
+                .endpointOverride(endpoint)
+                .region(Region.US_EAST_1)
+                .credentialsProvider(CREDENTIALS)
+                .httpClientBuilder(poolingHttpClient(PATIENCE))
+                .build();
     }
 
     /** An asynchronous client, which retries transient errors. */

@@ -133,12 +133,14 @@ final class RealCluster implements AutoCloseable {
      * Creates a namespace for one test, with a ready table {@code orders} and its pool {@code default}, which has one
      * member on each node.
      *
+     * @param manifests are applied first, and may specify the pool
      * @return the name of the namespace
      */
-    String newPool(String purpose) {
+    String newPool(String purpose, String... manifests) {
         String namespace = purpose + "-" + UUID.randomUUID().toString().substring(0, 8);
         run("kubectl create namespace " + namespace);
         apply(namespace, Manifests.credentials("default"));
+        List.of(manifests).forEach(manifest -> apply(namespace, manifest));
         apply(namespace, Manifests.table("orders"));
         run("kubectl wait --for=condition=Ready --timeout=180s --namespace " + namespace + " table.tepui.dev/orders");
         awaitAllMembersReady(namespace);

@@ -1,7 +1,7 @@
 package dev.tepui.operator.apply;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.plan.BackupDeletion;

@@ -2,6 +2,7 @@ package dev.tepui.operator.apply;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.crd.v1alpha1.PoolNetworkPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.failure.FailureText;
@@ -10,7 +11,6 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.RecoveryPlan;
 import dev.tepui.operator.observe.LostVolume;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;

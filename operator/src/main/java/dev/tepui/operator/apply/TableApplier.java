@@ -1,5 +1,7 @@
 package dev.tepui.operator.apply;
 
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
@@ -9,10 +11,8 @@ import dev.tepui.operator.naming.TableNames;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.RecoveryState;
 import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.nodeclient.TableOwner;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.RestorePlan;
 import dev.tepui.operator.plan.TableDeletion;

@@ -1,5 +1,6 @@
 package dev.tepui.operator.backup;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -11,7 +12,6 @@ import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.BackupNames;
 import dev.tepui.operator.naming.Labels;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.ObservedBackup;

@@ -1,5 +1,6 @@
 package dev.tepui.operator.backup;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.apply.ResourceCreator;
@@ -8,7 +9,6 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.BackupNames;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;

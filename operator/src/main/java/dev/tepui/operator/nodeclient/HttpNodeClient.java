@@ -1,10 +1,19 @@
 package dev.tepui.operator.nodeclient;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.tepui.admin.AdminCodec.readResponse;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.Bodies;
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.PoolMembers;
+import dev.tepui.admin.Quotas;
+import dev.tepui.admin.RecoveryPlan;
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.SweepSettings;
+import dev.tepui.admin.TableState;
 import dev.tepui.operator.failure.FailureText;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -18,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +45,6 @@ import org.jboss.logging.Logger;
  */
 public final class HttpNodeClient implements NodeClient {
     private static final Logger LOG = Logger.getLogger(HttpNodeClient.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RESTORES = "/v1/restores/";
     private static final String BACKUPS = "/v1/backups";
     private static final String FENCES = "/v1/fences";
@@ -70,7 +79,7 @@ public final class HttpNodeClient implements NodeClient {
         for (String host : pool.hosts()) {
             HttpRequest request =
                     requestToMember(pool, host, "/v1/status").GET().build();
-            calls.put(host, send(pool, request, host, body -> read(body, NodeStatus.class)));
+            calls.put(host, send(pool, request, host, body -> readResponse(body, NodeStatus.class)));
         }
         Map<String, NodeResponse<NodeStatus>> responses = new LinkedHashMap<>();
         calls.forEach((host, call) -> responses.put(host, call.join()));
@@ -79,7 +88,7 @@ public final class HttpNodeClient implements NodeClient {
 
     @Override
     public NodeResponse<Void> bootstrap(PoolAccess pool, String host, String poolId) {
-        ObjectNode body = JsonNodeFactory.instance.objectNode().put("poolId", poolId);
+        Bodies.Bootstrap body = new Bodies.Bootstrap(poolId);
         HttpRequest request =
                 requestToMember(pool, host, "/v1/form").POST(json(body)).build();
         return send(pool, request, host, HttpNodeClient::ignoreBody).join();
@@ -87,26 +96,26 @@ public final class HttpNodeClient implements NodeClient {
 
     @Override
     public NodeResponse<Void> recover(PoolAccess pool, String host, RecoveryPlan plan) {
-        HttpRequest request = requestToMember(pool, host, "/v1/recovery")
-                .POST(json(JSON.valueToTree(plan)))
-                .build();
+        HttpRequest request =
+                requestToMember(pool, host, "/v1/recovery").POST(json(plan)).build();
         return send(pool, request, host, HttpNodeClient::ignoreBody).join();
     }
 
     @Override
     public NodeResponse<TableState> table(PoolAccess pool, String name) {
         return firstResponse(
-                pool, host -> request(pool, host, tablePath(name)).GET().build(), body -> read(body, TableState.class));
+                pool,
+                host -> request(pool, host, tablePath(name)).GET().build(),
+                body -> readResponse(body, TableState.class));
     }
 
     @Override
     public NodeResponse<TableState> checkFence(PoolAccess pool, String tableName, Optional<String> fence) {
-        ObjectNode body = JsonNodeFactory.instance.objectNode().put("tableName", tableName);
-        fence.ifPresent(text -> body.put("fence", text));
+        Bodies.FenceCheck body = new Bodies.FenceCheck(tableName, fence.orElse(null));
         return firstResponse(
                 pool,
                 host -> request(pool, host, FENCES + "/check").POST(json(body)).build(),
-                response -> read(response, TableState.class));
+                response -> readResponse(response, TableState.class));
     }
 
     @Override
@@ -114,7 +123,7 @@ public final class HttpNodeClient implements NodeClient {
         return firstResponse(
                 pool,
                 host -> request(pool, host, "/v1/tables").GET().build(),
-                body -> read(body, Tables.class).tables());
+                body -> readResponse(body, Bodies.TableList.class).tables());
     }
 
     @Override
@@ -125,10 +134,10 @@ public final class HttpNodeClient implements NodeClient {
         table.owner().takes().ifPresent(id -> body.put("takes", id));
         body.set("definition", table.definition());
         table.streamSinks().ifPresent(sinks -> body.set("streamSinks", sinks));
-        table.autoscaling().ifPresent(bounds -> body.set("autoscaling", JSON.valueToTree(bounds)));
+        table.autoscaling().ifPresent(bounds -> body.putPOJO("autoscaling", bounds));
         table.restoreFrom().ifPresent(source -> body.set("restoreFrom", source));
         table.migration().ifPresent(migration -> body.set("migration", migration));
-        return put(pool, tablePath(table.name()), body, response -> read(response, TableState.class));
+        return put(pool, tablePath(table.name()), body, response -> readResponse(response, TableState.class));
     }
 
     @Override
@@ -136,13 +145,13 @@ public final class HttpNodeClient implements NodeClient {
             PoolAccess pool, String tableName, String tableId, ObjectNode source) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("tableId", tableId);
         body.set("restoreFrom", source);
-        return put(pool, RESTORES + encode(tableName), body, response -> read(response, TableState.class));
+        return put(pool, RESTORES + encode(tableName), body, response -> readResponse(response, TableState.class));
     }
 
     @Override
     public NodeResponse<TableState> cancelRestoreInPlace(PoolAccess pool, String tableName) {
         String path = RESTORES + encode(tableName);
-        return change(pool, host -> request(pool, host, path).DELETE(), body -> read(body, TableState.class));
+        return change(pool, host -> request(pool, host, path).DELETE(), body -> readResponse(body, TableState.class));
     }
 
     @Override
@@ -150,20 +159,16 @@ public final class HttpNodeClient implements NodeClient {
         return firstResponse(
                 pool,
                 host -> request(pool, host, BACKUPS).GET().build(),
-                body -> read(body, Backups.class).backups());
+                body -> readResponse(body, Bodies.BackupList.class).backups());
     }
 
     @Override
     public NodeResponse<BackupState> createBackup(PoolAccess pool, String tableName, String name, String resource) {
-        ObjectNode body = JsonNodeFactory.instance
-                .objectNode()
-                .put("tableName", tableName)
-                .put("name", name)
-                .put("resource", resource);
+        Bodies.BackupRequest body = new Bodies.BackupRequest(tableName, name, resource);
         return change(
                 pool,
                 host -> request(pool, host, BACKUPS).POST(json(body)),
-                response -> read(response, BackupState.class));
+                response -> readResponse(response, BackupState.class));
     }
 
     @Override
@@ -176,51 +181,51 @@ public final class HttpNodeClient implements NodeClient {
     public NodeResponse<TableState> deleteTable(PoolAccess pool, String name, String resource, boolean discardsWrites) {
         String path = tablePath(name) + "?resource=" + encode(resource)
                 + (discardsWrites ? "&discardUnreplicatedWrites=true" : "");
-        return change(pool, host -> request(pool, host, path).DELETE(), body -> read(body, TableState.class));
+        return change(pool, host -> request(pool, host, path).DELETE(), body -> readResponse(body, TableState.class));
     }
 
     @Override
     public NodeResponse<RecoveryState> recovery(PoolAccess pool, Optional<String> table) {
         String path = TAKEOVER + table.map(name -> "?table=" + encode(name)).orElse("");
         return firstResponse(
-                pool, host -> request(pool, host, path).GET().build(), body -> read(body, RecoveryState.class));
+                pool, host -> request(pool, host, path).GET().build(), body -> readResponse(body, RecoveryState.class));
     }
 
     @Override
     public NodeResponse<RecoveryState> putRecovery(PoolAccess pool, List<String> lostPools, List<String> skip) {
-        ObjectNode body = JSON.valueToTree(Map.of("lostPools", lostPools, "skip", skip));
-        return put(pool, TAKEOVER, body, response -> read(response, RecoveryState.class));
+        Bodies.RecoveryDecision body = new Bodies.RecoveryDecision(lostPools, skip);
+        return put(pool, TAKEOVER, body, response -> readResponse(response, RecoveryState.class));
     }
 
     @Override
     public NodeResponse<SweepSettings> putSweepSettings(PoolAccess pool, SweepSettings settings) {
-        return put(
-                pool, "/v1/time-to-live", JSON.valueToTree(settings), response -> read(response, SweepSettings.class));
+        return put(pool, "/v1/time-to-live", settings, response -> readResponse(response, SweepSettings.class));
     }
 
     @Override
     public NodeResponse<Quotas> putQuotas(PoolAccess pool, Quotas quotas) {
-        return put(pool, "/v1/quotas", JSON.valueToTree(quotas), response -> read(response, Quotas.class));
+        return put(pool, "/v1/quotas", quotas, response -> readResponse(response, Quotas.class));
     }
 
     @Override
     public NodeResponse<Void> putMembers(PoolAccess pool, PoolMembers members) {
-        return put(pool, "/v1/members", JSON.valueToTree(members), HttpNodeClient::ignoreBody);
+        return put(pool, "/v1/members", members, HttpNodeClient::ignoreBody);
     }
 
-    private <T> NodeResponse<T> put(PoolAccess pool, String path, ObjectNode body, Parser<T> parse) {
+    private <T> NodeResponse<T> put(PoolAccess pool, String path, Object body, Function<byte[], T> parse) {
         return change(pool, host -> request(pool, host, path).PUT(json(body)), parse);
     }
 
     /** Sends a change with a new fencing token, or without one if the pool's version has no fences. */
     private <T> NodeResponse<T> change(
-            PoolAccess pool, Function<String, HttpRequest.Builder> request, Parser<T> parse) {
+            PoolAccess pool, Function<String, HttpRequest.Builder> request, Function<byte[], T> parse) {
         NodeResponse<String> issued = firstResponse(
                 pool,
                 host -> request(pool, host, FENCES)
                         .POST(BodyPublishers.noBody())
                         .build(),
-                body -> JSON.readTree(body).required("token").asText());
+                body -> Long.toString(
+                        readResponse(body, Bodies.FencingToken.class).token()));
         return switch (issued) {
             case NodeResponse.Ok<String>(String token) ->
                 firstResponse(
@@ -238,7 +243,8 @@ public final class HttpNodeClient implements NodeClient {
     }
 
     /** Hedges the call: a slow member's response is still accepted while the next member is tried. */
-    private <T> NodeResponse<T> firstResponse(PoolAccess pool, Function<String, HttpRequest> request, Parser<T> parse) {
+    private <T> NodeResponse<T> firstResponse(
+            PoolAccess pool, Function<String, HttpRequest> request, Function<byte[], T> parse) {
         CompletableFuture<NodeResponse<T>> first = new CompletableFuture<>();
         List<CompletableFuture<NodeResponse<T>>> calls = new ArrayList<>();
         for (String host : pool.hosts()) {
@@ -304,11 +310,11 @@ public final class HttpNodeClient implements NodeClient {
     }
 
     private <T> CompletableFuture<NodeResponse<T>> send(
-            PoolAccess pool, HttpRequest request, String host, Parser<T> parse) {
+            PoolAccess pool, HttpRequest request, String host, Function<byte[], T> parse) {
         long begin = System.nanoTime();
         return connections
                 .to(pool)
-                .sendAsync(request, BodyHandlers.ofString())
+                .sendAsync(request, BodyHandlers.ofByteArray())
                 .thenApply(response -> respond(response, host, parse))
                 .exceptionally(failure -> unreachable(host, failure))
                 .thenApply(answer -> {
@@ -323,40 +329,33 @@ public final class HttpNodeClient implements NodeClient {
         return uri.getPath().split("/")[2];
     }
 
-    private static <T> NodeResponse<T> respond(HttpResponse<String> response, String host, Parser<T> parse) {
+    private static <T> NodeResponse<T> respond(HttpResponse<byte[]> response, String host, Function<byte[], T> parse) {
         int code = response.statusCode();
         try {
             return switch (code) {
-                case OK -> new NodeResponse.Ok<>(parse.parse(response.body()));
+                case OK -> new NodeResponse.Ok<>(parse.apply(response.body()));
                 case NOT_FOUND -> new NodeResponse.NotFound<>();
                 case CONFLICT -> new NodeResponse.Conflict<>(message(response));
                 case BAD_REQUEST -> new NodeResponse.Invalid<>(message(response));
                 default -> new NodeResponse.Unreachable<>(host + ": " + FailureText.ofStatus(code, message(response)));
             };
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             return new NodeResponse.Unreachable<>(
                     host + ": " + FailureText.ofStatus(code, "the response body cannot be parsed"));
         }
     }
 
-    private static String message(HttpResponse<String> response) {
+    private static String message(HttpResponse<byte[]> response) {
         try {
-            return JSON.readTree(response.body()).path("message").asText("");
-        } catch (JsonProcessingException e) {
+            return Objects.requireNonNullElse(
+                    readResponse(response.body(), Bodies.Failure.class).message(), "");
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }
 
-    private static <T> T read(String body, Class<T> type) throws JsonProcessingException {
-        T value = JSON.readValue(body, type);
-        if (value == null) {
-            throw new IllegalArgumentException("JSON null");
-        }
-        return value;
-    }
-
     /** The parser for calls whose result is only a status code. */
-    private static Void ignoreBody(String body) {
+    private static Void ignoreBody(byte[] body) {
         return null;
     }
 
@@ -388,25 +387,7 @@ public final class HttpNodeClient implements NodeClient {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static HttpRequest.BodyPublisher json(ObjectNode body) {
-        return BodyPublishers.ofString(body.toString());
-    }
-
-    private interface Parser<T> {
-        T parse(String body) throws JsonProcessingException;
-    }
-
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    private record Tables(List<TableState> tables) {
-        private Tables {
-            tables = tables == null ? List.of() : List.copyOf(tables);
-        }
-    }
-
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    private record Backups(List<BackupState> backups) {
-        private Backups {
-            backups = backups == null ? List.of() : List.copyOf(backups);
-        }
+    private static HttpRequest.BodyPublisher json(Object body) {
+        return BodyPublishers.ofByteArray(AdminCodec.write(body));
     }
 }

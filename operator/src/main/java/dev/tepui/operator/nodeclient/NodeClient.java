@@ -1,6 +1,14 @@
 package dev.tepui.operator.nodeclient;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.PoolMembers;
+import dev.tepui.admin.Quotas;
+import dev.tepui.admin.RecoveryPlan;
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.SweepSettings;
+import dev.tepui.admin.TableState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;

@@ -1,11 +1,11 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.PoolReference;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,12 +1,12 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.AckResourceMetadata;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import java.util.List;

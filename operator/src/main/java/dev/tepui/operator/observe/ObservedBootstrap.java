@@ -1,8 +1,8 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;

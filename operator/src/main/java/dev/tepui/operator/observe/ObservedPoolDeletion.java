@@ -1,8 +1,8 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import java.util.List;
 import java.util.Optional;
 

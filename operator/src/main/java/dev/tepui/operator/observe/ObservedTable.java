@@ -1,12 +1,12 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.TableState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.NodeStatus.Load;
+import dev.tepui.admin.NodeStatus.Place;
+import dev.tepui.admin.NodeStatus.Placement;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.nodeclient.NodeStatus;
-import dev.tepui.operator.nodeclient.NodeStatus.Load;
-import dev.tepui.operator.nodeclient.NodeStatus.Place;
-import dev.tepui.operator.nodeclient.NodeStatus.Placement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

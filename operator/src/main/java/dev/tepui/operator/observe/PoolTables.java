@@ -1,11 +1,11 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.TableState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.function.Function;

@@ -2,15 +2,15 @@ package dev.tepui.operator.observe;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreSource;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;

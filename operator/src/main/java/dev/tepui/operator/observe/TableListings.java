@@ -1,8 +1,8 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.TableState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

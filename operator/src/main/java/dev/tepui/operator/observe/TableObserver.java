@@ -1,16 +1,16 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.RecoveryState;
-import dev.tepui.operator.nodeclient.TableState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;

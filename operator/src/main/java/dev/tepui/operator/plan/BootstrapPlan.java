@@ -1,11 +1,11 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus.Place;
+import dev.tepui.admin.NodeStatus.Placement;
+import dev.tepui.admin.PoolMembers;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.nodeclient.NodeStatus.Place;
-import dev.tepui.operator.nodeclient.NodeStatus.Placement;
-import dev.tepui.operator.nodeclient.PoolMembers;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.ArrayList;
 import java.util.Arrays;

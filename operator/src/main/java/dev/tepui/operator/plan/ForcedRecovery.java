@@ -1,10 +1,10 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
-import dev.tepui.operator.nodeclient.RecoveryPlan;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.Comparator;
 import java.util.List;

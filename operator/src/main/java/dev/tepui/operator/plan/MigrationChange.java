@@ -3,9 +3,10 @@ package dev.tepui.operator.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.MigrationState;
 import dev.tepui.crd.v1alpha1.Migration;
 import dev.tepui.crd.v1alpha1.MigrationCopy;
-import dev.tepui.operator.nodeclient.MigrationState;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,7 +22,8 @@ final class MigrationChange {
         if (present == null || present.removed()) {
             return wanted == null;
         }
-        return wanted != null && normalize(wanted).equals(normalize(present.definition()));
+        return wanted != null
+                && normalize(wanted).equals(normalize(AdminCodec.convert(present.definition(), Migration.class)));
     }
 
     /** The member of the declaration: JSON's null to remove a migration, and empty if neither side has one. */

@@ -3,10 +3,10 @@ package dev.tepui.operator.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.SpecInsights;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 
 /** Selects the Contributor Insights settings to declare. The pool keeps those that a declaration omits. */

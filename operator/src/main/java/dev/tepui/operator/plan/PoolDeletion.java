@@ -1,8 +1,8 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedPoolDeletion;
 import java.util.List;
 

@@ -1,5 +1,8 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.Quotas;
+import dev.tepui.admin.SweepSettings;
 import dev.tepui.crd.v1alpha1.CapacityQuota;
 import dev.tepui.crd.v1alpha1.MaintenanceWindow;
 import dev.tepui.crd.v1alpha1.PoolQuotas;
@@ -7,9 +10,6 @@ import dev.tepui.crd.v1alpha1.PoolTimeToLive;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
-import dev.tepui.operator.nodeclient.NodeStatus;
-import dev.tepui.operator.nodeclient.Quotas;
-import dev.tepui.operator.nodeclient.SweepSettings;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

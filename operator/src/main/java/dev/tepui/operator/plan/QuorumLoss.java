@@ -1,9 +1,9 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.QuorumState.StalledReplica;
+import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.operator.desired.Fingerprint;
-import dev.tepui.operator.nodeclient.NodeStatus;
-import dev.tepui.operator.nodeclient.QuorumState.StalledReplica;
-import dev.tepui.operator.nodeclient.RecoveryPlan;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package dev.tepui.operator.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.InPlaceRestoreState;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.operator.nodeclient.InPlaceRestoreState;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 

@@ -3,9 +3,11 @@ package dev.tepui.operator.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tepui.operator.nodeclient.TableState;
-import dev.tepui.operator.nodeclient.TableState.ScaledUnits;
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.ScaledUnits;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Preserves autoscaled capacity in a table's definition. The pool controls that capacity, and a manifest only specifies
@@ -21,7 +23,7 @@ final class ScaledCapacity {
 
     /** @param wanted the desired definition, modified in place to have the current value of all autoscaled capacity */
     static ObjectNode preserveIn(ObjectNode wanted, TableState state) {
-        for (ScaledUnits scaled : state.scaledUnits()) {
+        for (ScaledUnits scaled : Objects.requireNonNullElse(state.scaledUnits(), List.<ScaledUnits>of())) {
             JsonNode holder = holder(wanted, scaled);
             JsonNode now = holder(state.definition(), scaled).path(CAPACITY).path(MEMBERS.get(scaled.units()));
             if (holder.path(CAPACITY) instanceof ObjectNode capacity && !now.isMissingNode()) {

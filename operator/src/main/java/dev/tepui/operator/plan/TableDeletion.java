@@ -2,12 +2,12 @@ package dev.tepui.operator.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import java.util.Optional;
 

@@ -1,6 +1,9 @@
 package dev.tepui.operator.plan;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.RecoveryState.HeldTable;
+import dev.tepui.crd.v1alpha1.PoolPeer;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.RestoreSource;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -10,8 +13,6 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.RecoveryState;
-import dev.tepui.operator.nodeclient.RecoveryState.HeldTable;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
     }
 
     private Optional<RestoreOrigin> origin(RecoveryState state) {
-        Optional<HeldTable> held = state.tables().stream()
+        Optional<HeldTable> held = state.heldTables().stream()
                 .filter(table -> table.name().equals(spec.getTableName()))
                 .findFirst();
         if (state.searched() && held.isEmpty()) {
@@ -68,7 +69,7 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
         if (isRequestedBySdk()) {
             return observed.origin();
         }
-        if (held.isGlobalIn(pool())) {
+        if (isGlobal(held)) {
             return held(
                     held.peer() == null
                             ? "It is a global table, and is filled as soon as one of the regions "
@@ -146,5 +147,12 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
 
     private static Optional<RestoreOrigin> waiting(ConditionReason reason, String message) {
         return Optional.of(new RestoreOrigin.Unknown(reason, message));
+    }
+
+    /** Whether a peer of the pool may have newer items than the archive. */
+    private boolean isGlobal(HeldTable held) {
+        return PoolPeer.areWanted(pool())
+                && PoolPeer.others(pool()).stream()
+                        .anyMatch(other -> held.regions().contains(other.region()));
     }
 }

@@ -2,6 +2,8 @@ package dev.tepui.operator.plan;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Autoscaling;
 import dev.tepui.crd.v1alpha1.Migration;
@@ -15,7 +17,6 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.nodeclient.TableOwner;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import java.time.Instant;
@@ -231,7 +232,7 @@ public sealed interface TablePlan {
     private static boolean isScaledAs(Autoscaling wanted, TableState state) {
         return state.autoscaling() == null
                 || !state.isActive()
-                || state.autoscaling().equals(wanted);
+                || AdminCodec.convert(state.autoscaling(), Autoscaling.class).equals(wanted);
     }
 
     private static boolean sameSinks(ArrayNode wanted, TableState state) {

@@ -1,5 +1,7 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.RecoveryState.HeldTable;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -8,8 +10,6 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.RecoverySettings;
-import dev.tepui.operator.nodeclient.RecoveryState;
-import dev.tepui.operator.nodeclient.RecoveryState.HeldTable;
 import dev.tepui.operator.observe.TableObserver;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public record TakeoverPlan(List<String> lostPools, List<String> skip, List<Table
                 .map(table -> table.getSpec().getTableName())
                 .collect(Collectors.toSet());
         List<HeldTable> unclaimed = state.isTakenOver() && wasReadyAt(pool, now.minus(MANIFEST_GRACE))
-                ? state.tables().stream()
+                ? state.heldTables().stream()
                         .filter(table -> !claimed.contains(table.name()))
                         .toList()
                 : List.of();

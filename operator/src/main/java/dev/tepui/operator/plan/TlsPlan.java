@@ -1,5 +1,6 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.certificate.CertificateRotation;
@@ -11,7 +12,6 @@ import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.ObservedTls;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -1,11 +1,11 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.certificate.CertificateRotation;
 import dev.tepui.operator.certificate.Identity;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import java.security.cert.CertificateException;
 import java.time.Duration;

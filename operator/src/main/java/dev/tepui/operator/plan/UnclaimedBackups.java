@@ -1,7 +1,7 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.observe.ObservedBackup;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolStorage;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.LostVolume;
 import dev.tepui.operator.observe.ObservedPool;
 import java.time.Duration;

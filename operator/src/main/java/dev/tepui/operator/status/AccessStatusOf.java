@@ -1,12 +1,12 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.Authentication;
 import dev.tepui.crd.v1alpha1.PoolAccessStatus;
 import dev.tepui.crd.v1alpha1.RefusedClient;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.AccessPlan;
 import dev.tepui.operator.plan.KeyProblem;

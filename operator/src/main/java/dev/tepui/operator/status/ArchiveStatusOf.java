@@ -1,8 +1,8 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolArchiveStatus;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.AckResourceMetadata;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedBackup;
 import dev.tepui.operator.plan.BackupPlan;

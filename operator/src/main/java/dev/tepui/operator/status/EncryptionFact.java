@@ -1,10 +1,10 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
 import dev.tepui.crd.v1alpha1.SseSpecification;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.ObservedTable;
 import java.util.ArrayList;

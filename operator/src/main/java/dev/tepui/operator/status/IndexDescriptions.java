@@ -1,5 +1,7 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.crd.v1alpha1.GlobalSecondaryIndex;
 import dev.tepui.crd.v1alpha1.GlobalSecondaryIndexDescription;
 import dev.tepui.crd.v1alpha1.ProvisionedThroughput;
@@ -9,8 +11,6 @@ import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.VectorIndex;
 import dev.tepui.crd.v1alpha1.VectorIndexDescription;
 import dev.tepui.operator.desired.TableFromCreateTable;
-import dev.tepui.operator.nodeclient.TableState;
-import dev.tepui.operator.nodeclient.TableState.IndexState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

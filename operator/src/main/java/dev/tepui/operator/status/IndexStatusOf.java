@@ -1,5 +1,7 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
 import dev.tepui.crd.v1alpha1.GlobalSecondaryIndex;
 import dev.tepui.crd.v1alpha1.Table;
@@ -7,8 +9,6 @@ import dev.tepui.crd.v1alpha1.VectorIndex;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.nodeclient.TableState;
-import dev.tepui.operator.nodeclient.TableState.IndexState;
 import dev.tepui.operator.observe.ObservedTable;
 import java.util.Comparator;
 import java.util.List;

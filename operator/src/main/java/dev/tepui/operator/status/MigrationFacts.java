@@ -1,11 +1,10 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.MigrationState;
 import dev.tepui.crd.v1alpha1.Migration;
-import dev.tepui.crd.v1alpha1.MigrationProblem;
 import dev.tepui.crd.v1alpha1.MigrationStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.MigrationState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -126,7 +125,7 @@ record MigrationFacts(Migration spec, MigrationState state) {
     }
 
     /** The pool's reasons are finer, and a newer release may add some. */
-    private static ConditionReason reasonOf(MigrationProblem problem) {
+    private static ConditionReason reasonOf(MigrationState.Problem problem) {
         return switch (problem.reason()) {
             case "CredentialsMissing" -> ConditionReason.SOURCE_CREDENTIALS_MISSING;
             case "AccessDenied" -> ConditionReason.SOURCE_ACCESS_DENIED;

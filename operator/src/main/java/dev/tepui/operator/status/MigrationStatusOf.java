@@ -1,14 +1,15 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.MigrationState;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Migration;
+import dev.tepui.crd.v1alpha1.MigrationProblem;
 import dev.tepui.crd.v1alpha1.MigrationStatus;
 import dev.tepui.crd.v1alpha1.MigrationVerification;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.MigrationState;
-import dev.tepui.operator.nodeclient.TableState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,7 +48,11 @@ public final class MigrationStatusOf {
                         state.sourceStillWritten(),
                         time(state.cutoverTime()),
                         describe(state.lastVerification()),
-                        state.problem());
+                        describe(state.problem()));
+    }
+
+    private static MigrationProblem describe(MigrationState.Problem problem) {
+        return problem == null ? null : new MigrationProblem(problem.reason(), problem.message());
     }
 
     private static MigrationVerification describe(MigrationState.Verification last) {

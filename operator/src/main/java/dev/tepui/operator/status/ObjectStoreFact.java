@@ -1,8 +1,8 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
 import dev.tepui.crd.v1alpha1.StreamSpecification;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolStorageStatus;
 import dev.tepui.crd.v1alpha1.PoolVersionStatus;
 import dev.tepui.crd.v1alpha1.PoolZone;
@@ -13,7 +14,6 @@ import dev.tepui.operator.naming.InitialGroupCount;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.BootstrapPlan;
 import dev.tepui.operator.plan.DesiredCells;

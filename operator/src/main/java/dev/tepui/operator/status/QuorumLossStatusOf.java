@@ -1,5 +1,6 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolQuorumLoss;
 import dev.tepui.crd.v1alpha1.PoolQuorumLoss.LostMember;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -9,7 +10,6 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.ForcedRecovery;
 import dev.tepui.operator.plan.QuorumLoss;

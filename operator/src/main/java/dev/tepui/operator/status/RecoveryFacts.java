@@ -1,9 +1,9 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.RecoveryState;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.NodeStatus;
-import dev.tepui.operator.nodeclient.RecoveryState;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.TableHold;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -1,6 +1,7 @@
 package dev.tepui.operator.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.ContinuousBackupsStatus;
 import dev.tepui.crd.v1alpha1.RestoreSummary;
 import dev.tepui.crd.v1alpha1.Table;
@@ -9,7 +10,6 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.TableDeclaration;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.RestoreOrigin;
 import java.time.Duration;
 import java.time.Instant;

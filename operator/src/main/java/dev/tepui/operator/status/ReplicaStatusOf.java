@@ -1,5 +1,7 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.Replica;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
 import dev.tepui.crd.v1alpha1.PoolPeer;
 import dev.tepui.crd.v1alpha1.ReplicaDescription;
@@ -8,8 +10,6 @@ import dev.tepui.crd.v1alpha1.TableReplica;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.nodeclient.TableState;
-import dev.tepui.operator.nodeclient.TableState.Replica;
 import dev.tepui.operator.observe.ObservedTable;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,9 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.InPlaceRestoreState;
+import dev.tepui.admin.InPlaceRestoreState.Last;
+import dev.tepui.admin.InPlaceRestoreState.Staged;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
@@ -8,11 +12,7 @@ import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.InPlaceRestoreState;
-import dev.tepui.operator.nodeclient.InPlaceRestoreState.Last;
-import dev.tepui.operator.nodeclient.InPlaceRestoreState.Staged;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -1,10 +1,11 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
+import dev.tepui.crd.v1alpha1.SinkSnapshotStatus;
 import dev.tepui.crd.v1alpha1.StreamSinkStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.plan.SupportedSinks;
 import java.util.List;
@@ -25,10 +26,14 @@ final class SinkStatusOf {
                         sink.status(),
                         sink.oldestSeconds(),
                         sink.lastFailure(),
-                        sink.snapshot(),
+                        describe(sink.snapshot()),
                         secretNames(sink)))
                 .toList();
         return entries.isEmpty() ? null : entries;
+    }
+
+    private static SinkSnapshotStatus describe(TableState.Snapshot snapshot) {
+        return snapshot == null ? null : new SinkSnapshotStatus(snapshot.completed(), snapshot.percent());
     }
 
     private static List<String> secretNames(TableState.Sink sink) {

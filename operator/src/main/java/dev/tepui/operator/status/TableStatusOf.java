@@ -1,5 +1,6 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
 import dev.tepui.crd.definition.SpecInsights;
 import dev.tepui.crd.v1alpha1.AckResourceMetadata;
@@ -12,7 +13,6 @@ import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.plan.TablePlan;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -1,5 +1,6 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -8,7 +9,6 @@ import dev.tepui.operator.certificate.MemberTls;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.List;
 import java.util.Optional;

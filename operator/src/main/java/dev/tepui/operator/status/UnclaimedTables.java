@@ -1,8 +1,8 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.TableObserver;
 import java.util.List;
 import java.util.Optional;

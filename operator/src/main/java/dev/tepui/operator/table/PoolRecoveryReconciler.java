@@ -1,5 +1,6 @@
 package dev.tepui.operator.table;
 
+import dev.tepui.admin.RecoveryState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
@@ -9,7 +10,6 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.RecoveryState;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.TakeoverPlan;

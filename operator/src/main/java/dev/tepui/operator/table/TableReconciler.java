@@ -1,5 +1,6 @@
 package dev.tepui.operator.table;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.GlobalTable;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
@@ -17,7 +18,6 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.TableNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedTable;

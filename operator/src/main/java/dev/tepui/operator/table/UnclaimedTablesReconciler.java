@@ -1,12 +1,12 @@
 package dev.tepui.operator.table;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableListings;

@@ -1,12 +1,12 @@
 package dev.tepui.operator.golden;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Ports;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;

@@ -1,6 +1,7 @@
 package dev.tepui.operator.golden;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.DesiredPool;
@@ -9,7 +10,6 @@ import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Ports;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedCredentials;

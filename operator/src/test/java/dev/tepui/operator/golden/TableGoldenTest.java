@@ -2,6 +2,9 @@ package dev.tepui.operator.golden;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.CreateTableRequest;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Backup;
@@ -11,11 +14,9 @@ import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
-import dev.tepui.operator.nodeclient.BackupState;
 import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ConflictingTables;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.ResourceRename;
@@ -147,7 +148,8 @@ class TableGoldenTest {
 
     /** The table is serving, but with different policies from those in the declaration. */
     private static NodeResponse<TableState> serving(NodeResponse<TableState> response, ObjectNode policies) {
-        ObjectNode state = JSON.valueToTree(((NodeResponse.Ok<TableState>) response).value());
+        byte[] json = AdminCodec.write(((NodeResponse.Ok<TableState>) response).value());
+        ObjectNode state = AdminCodec.readResponse(json, ObjectNode.class);
         state.setAll(policies);
         return new NodeResponse.Ok<>(JSON.convertValue(state, TableState.class));
     }

@@ -4,7 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tepui.operator.nodeclient.TableState.IndexState;
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.MigrationState;
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.PoolMembers;
+import dev.tepui.admin.Quotas;
+import dev.tepui.admin.RecoveryPlan;
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.SweepSettings;
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.IndexState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +132,9 @@ public final class FakeNodeClient implements NodeClient {
                 vectors,
                 null,
                 table.streamSinks().map(FakeNodeClient::starting).orElse(List.of()),
-                table.autoscaling().orElse(null),
+                table.autoscaling()
+                        .map(new ObjectMapper()::<ObjectNode>valueToTree)
+                        .orElse(null),
                 before == null ? List.of() : before.scaledUnits(),
                 null,
                 table.restoreFrom()
@@ -306,6 +317,7 @@ public final class FakeNodeClient implements NodeClient {
                 null,
                 null,
                 List.of(),
+                null,
                 null);
     }
 

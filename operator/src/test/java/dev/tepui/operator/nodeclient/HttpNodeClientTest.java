@@ -8,11 +8,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.Quotas;
+import dev.tepui.admin.SweepSettings;
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.crd.definition.SinkDefinitions;
 import dev.tepui.crd.v1alpha1.Autoscaling;
 import dev.tepui.crd.v1alpha1.StreamSink;
 import dev.tepui.crd.v1alpha1.TableSpec;
-import dev.tepui.operator.nodeclient.TableState.IndexState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -100,7 +106,8 @@ class HttpNodeClientTest {
         assertThat(node.load()).isEqualTo(new NodeStatus.Load(1.5, 0.432, 1200, 300.25, 9777.0, 977.7, 0.25, 2));
         assertThat(node.access().authentication()).isEqualTo("Observe");
         assertThat(node.access().refusals())
-                .contains(new NodeStatus.Rejection(null, null, "10.0.0.8", "MissingAuthenticationTokenException"));
+                .contains(new NodeStatus.Rejection(
+                        null, null, "10.0.0.8", "Scan", "MissingAuthenticationTokenException", 1, 1_764_000_000));
         assertThat(node.groups()).hasSize(3);
         assertThat(node.groups().get(0).isLeader()).isTrue();
         assertThat(node.groups().get(0).group()).isEqualTo(NodeStatus.CATALOGUE_GROUP);
@@ -208,7 +215,7 @@ class HttpNodeClientTest {
                         Optional.empty()));
 
         TableState state = ((NodeResponse.Ok<TableState>) response).value();
-        assertThat(state.autoscaling()).isEqualTo(bounds);
+        assertThat(AdminCodec.convert(state.autoscaling(), Autoscaling.class)).isEqualTo(bounds);
         assertThat(state.scaledUnits())
                 .containsExactly(
                         new TableState.ScaledUnits(null, "WRITE"), new TableState.ScaledUnits("by-state", "READ"));

@@ -3,8 +3,8 @@ package dev.tepui.operator.nodeclient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.SinkDefinitions;
-import dev.tepui.crd.v1alpha1.SinkSnapshotStatus;
 import dev.tepui.crd.v1alpha1.StreamSink;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import java.io.IOException;
@@ -30,6 +30,6 @@ class SinkContractTest {
         assertThat(SinkDefinitions.of(spec).orElseThrow())
                 .containsExactlyInAnyOrderElementsOf(
                         reported.stream().map(TableState.Sink::definition).toList());
-        assertThat(reported.getLast().snapshot()).isEqualTo(new SinkSnapshotStatus(false, 37));
+        assertThat(reported.getLast().snapshot()).isEqualTo(new TableState.Snapshot(false, 37));
     }
 }

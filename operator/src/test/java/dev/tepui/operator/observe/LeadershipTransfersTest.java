@@ -2,10 +2,10 @@ package dev.tepui.operator.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -46,7 +46,7 @@ class LeadershipTransfersTest {
                 new NodeStatus.Group(0, role, null, 1, 1, 1, null));
         NodeStatus member = new NodeStatus(
                 "a", "a", "default", true, "id", true, "0.1", null, null, null, null, null, null, null, null, null,
-                null, null, null, null, groups, null);
+                null, null, null, null, groups, null, null);
         return leadershipTransfers.isInFlight(new ObservedPool(
                 pool,
                 Map.of(),

@@ -2,8 +2,8 @@ package dev.tepui.operator.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class PoolObserverTest {
     private static NodeResponse<NodeStatus> responds(boolean ready) {
         return new NodeResponse.Ok<>(new NodeStatus(
                 "a", "a", "default", true, "id", ready, "0.1", null, null, null, null, null, null, null, null, null,
-                null, null, null, null, List.of(), null));
+                null, null, null, null, List.of(), null, null));
     }
 
     /** Otherwise a pool that has permanently lost two zones could not be deleted. */

@@ -2,6 +2,7 @@ package dev.tepui.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -10,7 +11,6 @@ import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedBootstrap;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -146,7 +146,7 @@ class BootstrapCorrectionTest {
                     "data-default-" + zone + "-0",
                     new NodeResponse.Ok<>(new NodeStatus(
                             "n", zone, "default", formed, null, false, "1", null, null, null, null, null, null, null,
-                            null, null, null, null, null, null, List.of(), null)));
+                            null, null, null, null, null, null, List.of(), null, null)));
         }
     }
 

@@ -3,6 +3,8 @@ package dev.tepui.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.QuorumState;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.PoolRecovery;
 import dev.tepui.crd.v1alpha1.PoolZone;
@@ -13,9 +15,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.QuorumState;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
@@ -200,10 +200,10 @@ class BootstrapPlanTest {
     }
 
     private static NodeResponse<NodeStatus> startedFor(String members) {
-        NodeStatus.Placement placement = new NodeStatus.Placement(0, members, 1, null, List.of());
+        NodeStatus.Placement placement = new NodeStatus.Placement(0, members, 1, null, List.of(), null);
         return new NodeResponse.Ok<>(new NodeStatus(
                 "n", "a", "default", false, null, false, "1", null, null, null, null, null, null, placement, null, null,
-                null, null, null, null, List.of(), null));
+                null, null, null, null, List.of(), null, null));
     }
 
     private static ObservedPool asking(StoragePool pool, Map<String, NodeResponse<NodeStatus>> members) {

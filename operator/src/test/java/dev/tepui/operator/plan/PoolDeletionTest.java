@@ -3,9 +3,9 @@ package dev.tepui.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ObservedPoolDeletion;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;

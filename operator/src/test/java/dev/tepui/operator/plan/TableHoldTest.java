@@ -2,6 +2,7 @@ package dev.tepui.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.RecoveryState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
@@ -10,7 +11,6 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.RecoveryState;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

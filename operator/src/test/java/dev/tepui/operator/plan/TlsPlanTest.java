@@ -2,6 +2,7 @@ package dev.tepui.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -12,7 +13,6 @@ import dev.tepui.operator.certificate.Identity;
 import dev.tepui.operator.certificate.MemberTls;
 import dev.tepui.operator.desired.CertificateSecret;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.ObservedTls;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

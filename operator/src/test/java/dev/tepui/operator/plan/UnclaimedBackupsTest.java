@@ -2,10 +2,10 @@ package dev.tepui.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.operator.desired.BackupResource;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.BackupState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,11 +2,11 @@ package dev.tepui.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.LostVolume;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -42,7 +42,7 @@ class VolumeRepairPlanTest {
                 host,
                 new NodeResponse.Ok<>(new NodeStatus(
                         host, host, "default", true, "id", ready, "0.1", null, null, null, null, null, null, null, null,
-                        null, null, null, null, null, List.of(), null)));
+                        null, null, null, null, null, List.of(), null, null)));
     }
 
     private void loses(String host) {

@@ -2,12 +2,12 @@ package dev.tepui.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.PoolStorageGrowth;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -54,7 +54,7 @@ class VolumeSizePlanTest {
                 member,
                 new NodeResponse.Ok<>(new NodeStatus(
                         member, "a", "default", true, "id", true, "0.1", null, disk, null, null, null, null, null, null,
-                        null, null, null, null, null, List.of(), null)));
+                        null, null, null, null, null, List.of(), null, null)));
     }
 
     private VolumeSizePlan decide(String size, PoolStorageGrowth growth) {

@@ -2,9 +2,9 @@ package dev.tepui.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package dev.tepui.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.Authentication;
 import dev.tepui.crd.v1alpha1.PoolArchiveStatus;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
@@ -13,7 +14,6 @@ import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
-import dev.tepui.operator.nodeclient.NodeStatus;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.PoolPlan;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -2,10 +2,10 @@ package dev.tepui.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
-import dev.tepui.operator.nodeclient.TableState;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.Optional;

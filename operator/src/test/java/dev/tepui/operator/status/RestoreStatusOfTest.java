@@ -3,6 +3,7 @@ package dev.tepui.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreSource;
 import dev.tepui.crd.v1alpha1.Table;
@@ -10,7 +11,6 @@ import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import dev.tepui.operator.nodeclient.TableState;
 import dev.tepui.operator.observe.ConflictingTables;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;

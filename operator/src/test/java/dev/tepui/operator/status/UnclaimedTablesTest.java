@@ -2,9 +2,9 @@ package dev.tepui.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.nodeclient.TableState;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;

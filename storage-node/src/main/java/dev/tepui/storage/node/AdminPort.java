@@ -6,9 +6,9 @@ import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.admin.BackupAdmin;
 import dev.tepui.storage.node.admin.FenceAdmin;
 import dev.tepui.storage.node.admin.MemberAdmin;
-import dev.tepui.storage.node.admin.NodeStatus;
 import dev.tepui.storage.node.admin.PlacementAdmin;
 import dev.tepui.storage.node.admin.RecoveryAdmin;
+import dev.tepui.storage.node.admin.StatusReport;
 import dev.tepui.storage.node.admin.TableAdmin;
 import dev.tepui.storage.node.admin.TableStates;
 import dev.tepui.storage.node.admin.TakeoverAdmin;
@@ -31,7 +31,7 @@ final class AdminPort {
     private final PoolMember pool;
     private final AdminServer.Identity identity;
     private final AdminRoutes routes = new AdminRoutes();
-    private final NodeStatus status;
+    private final StatusReport status;
 
     AdminPort(Configuration configuration, PoolMember pool, Supplier<Readiness> readiness) {
         this.configuration = configuration;
@@ -42,14 +42,14 @@ final class AdminPort {
                 configuration.self().zone(),
                 configuration.pool(),
                 Node.version());
-        status = new NodeStatus(identity, pool.membership()::poolId, readiness, pool::replicas);
+        status = new StatusReport(identity, pool.membership()::poolId, readiness, pool::replicas);
     }
 
     AdminRoutes routes() {
         return routes;
     }
 
-    NodeStatus status() {
+    StatusReport status() {
         return status;
     }
 

@@ -12,7 +12,7 @@ import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.node.admin.EncryptionJson;
+import dev.tepui.storage.node.admin.EncryptionState;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.message.MessageDispatcher;
@@ -108,13 +108,13 @@ final class FileEncryption implements AutoCloseable {
     }
 
     /** Returns the encryption status, or null if encryption is disabled. */
-    EncryptionJson.State state() {
+    EncryptionState state() {
         if (ring == null) {
             return null;
         }
         KeyRing.State keys = ring.state();
         boolean all = objectKeys == null || objectKeys.areUpToDate();
-        return new EncryptionJson.State(all ? keys : keys.withoutRemovable(), files.percent());
+        return new EncryptionState(all ? keys : keys.withoutRemovable(), files.percent());
     }
 
     /** Returns the object stores, with the pool's own store encrypted if encryption is enabled. */

@@ -17,8 +17,8 @@ import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.node.admin.AdminToken;
-import dev.tepui.storage.node.admin.NodeStatus;
 import dev.tepui.storage.node.admin.ProbeAdmin;
+import dev.tepui.storage.node.admin.StatusReport;
 import dev.tepui.storage.node.admin.StatusSections;
 import dev.tepui.storage.node.metrics.AccessMetrics;
 import dev.tepui.storage.node.metrics.AntiEntropyMetrics;
@@ -286,7 +286,7 @@ public final class Node implements AutoCloseable {
         return regions.others().stream().map(regions::contact).toList();
     }
 
-    private void addStatusSections(NodeStatus status) {
+    private void addStatusSections(StatusReport status) {
         status.add(StatusSections.poolVersion(work.versionUpgrader()::state));
         status.add(StatusSections.disk(pool.resourcePressure()::disk));
         status.add(StatusSections.load(load::load));

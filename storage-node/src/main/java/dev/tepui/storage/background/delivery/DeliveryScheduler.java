@@ -7,6 +7,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.task.Worker;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -140,14 +141,13 @@ public final class DeliveryScheduler implements Worker {
                 unchanged.add(table.number());
             } else if (table.status() != Table.Status.DELETING) {
                 List<ChangeConsumer> consumers = scope.consumersOf().apply(now.withDeliverableSinks(table));
-                leading.forEach(term -> wanted.put(
-                        new TableGroup(table.number(), term.group()),
-                        consumers.stream()
-                                .map(consumer -> delivery(table, term, consumer))
-                                .toList()));
+                for (Leadership term : leading) {
+                    consumers.forEach(consumer -> wanted.computeIfAbsent(
+                                    new TableGroup(table.number(), term.group()), place -> new ArrayList<>())
+                            .add(delivery(table, term, consumer)));
+                }
             }
         }
-        wanted.values().removeIf(List::isEmpty);
         deliveries.forEach((place, running) -> {
             if (unchanged.contains(place.table())) {
                 wanted.put(place, running);

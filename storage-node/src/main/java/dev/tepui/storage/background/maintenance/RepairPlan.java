@@ -8,7 +8,6 @@ import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ReadReply.InventoryIs;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
-import dev.tepui.storage.model.region.VersioningSettings;
 import dev.tepui.storage.model.table.RecoveredTable;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
@@ -102,13 +101,7 @@ final class RepairPlan {
             if (table.generation().isSuperseded()) {
                 table.consumers().indexes().all().forEach(index -> kept.add(index.number()));
             }
-            VersioningSettings stamping = table.consumers().replicas().versioning();
-            if (stamping != null) {
-                kept.add(stamping.number());
-            }
-            if (table.migration() != null) {
-                kept.add(table.migration().versionsNumber());
-            }
+            table.consumers().versionNumbers().forEach(kept::add);
         }
         return kept;
     }

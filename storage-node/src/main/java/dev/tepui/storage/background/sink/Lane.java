@@ -123,7 +123,7 @@ final class Lane {
     }
 
     private Optional<Backoff> backOff(String reason, int attempts) {
-        return Optional.of(new Backoff(reason, RetryDecision.pauseMillis(attempts, sink.jitter())));
+        return Optional.of(new Backoff(reason, RetryDecision.BACKOFF.withEqualJitter(attempts, sink.jitter())));
     }
 
     private Optional<Backoff> pass(List<Change> changes) {

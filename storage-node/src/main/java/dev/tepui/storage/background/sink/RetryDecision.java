@@ -45,11 +45,7 @@ sealed interface RetryDecision {
             return new Abort();
         }
         long requested = outcome instanceof SendOutcome.Unavailable unavailable ? unavailable.retryAfterMillis() : 0;
-        return new Retry(new Again(Math.max(requested, pauseMillis(failures, jitter)), attempt.events(), failures));
-    }
-
-    /** Returns the backoff after the given number of failures. */
-    static long pauseMillis(int failures, double jitter) {
-        return BACKOFF.withEqualJitter(failures, jitter);
+        return new Retry(
+                new Again(Math.max(requested, BACKOFF.withEqualJitter(failures, jitter)), attempt.events(), failures));
     }
 }

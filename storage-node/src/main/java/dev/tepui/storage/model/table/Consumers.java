@@ -3,8 +3,11 @@ package dev.tepui.storage.model.table;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
 import dev.tepui.storage.model.migration.Migration;
+import dev.tepui.storage.model.region.VersioningSettings;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The consumers of a table's change log: streams, global indexes, sinks, archives and replica regions. They are
@@ -149,5 +152,12 @@ public record Consumers(
     public List<Capture.Spec> migrationCaptures() {
         String name = migration == null ? null : migration.reverseCapture();
         return name == null ? List.of() : List.of(new Capture.Spec(name, new Images(false, true), Capture.Use.DELIVER));
+    }
+
+    /** The table numbers under which groups store the versions of items, for replicas and for a migration. */
+    public IntStream versionNumbers() {
+        return IntStream.concat(
+                Stream.ofNullable(replicas.versioning()).mapToInt(VersioningSettings::number),
+                Stream.ofNullable(migration).mapToInt(Migration::versionsNumber));
     }
 }

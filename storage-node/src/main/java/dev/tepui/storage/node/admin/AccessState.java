@@ -1,8 +1,8 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.api.access.RecentDenials;
 import dev.tepui.storage.model.identity.AccessSettings;
-import dev.tepui.storage.wire.json.JsonOutput;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,27 +15,23 @@ import java.util.Locale;
 public record AccessState(AccessSettings settings, List<RecentDenials.Count> rejections) {
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    void write(JsonOutput out) {
+    NodeStatus.Access describe() {
         String mode = settings.mode().name();
-        out.beginObject()
-                .member("authentication", mode.charAt(0) + mode.substring(1).toLowerCase(Locale.ROOT));
-        out.name("sessionKeys").beginArray();
-        settings.sessionKeys().forEach(key -> out.number(key.number()));
-        out.endArray().name("refusals").beginArray();
-        rejections.forEach(count -> write(out, count));
-        out.endArray().endObject();
+        return new NodeStatus.Access(
+                mode.charAt(0) + mode.substring(1).toLowerCase(Locale.ROOT),
+                settings.sessionKeys().stream().map(key -> (long) key.number()).toList(),
+                rejections.stream().map(AccessState::describe).toList());
     }
 
-    private static void write(JsonOutput out, RecentDenials.Count count) {
+    private static NodeStatus.Rejection describe(RecentDenials.Count count) {
         RecentDenials.Rejection rejection = count.rejection();
-        out.beginObject()
-                .member("principal", rejection.principal())
-                .member("accessKeyId", rejection.accessKeyId())
-                .member("address", rejection.address())
-                .member("operation", rejection.operation())
-                .member("reason", rejection.reason())
-                .member("times", count.times())
-                .member("lastAt", count.lastMillis() / MILLIS_PER_SECOND)
-                .endObject();
+        return new NodeStatus.Rejection(
+                rejection.principal(),
+                rejection.accessKeyId(),
+                rejection.address(),
+                rejection.operation(),
+                rejection.reason(),
+                count.times(),
+                count.lastMillis() / MILLIS_PER_SECOND);
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.AdminCodec;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import java.net.URLDecoder;
@@ -30,5 +31,10 @@ record AdminRequest(AdminCall call, MatchResult match) {
     /** Reads the whole body, and fails if it is too long or too slow. Call it once, before the handler returns. */
     CompletionStage<Buffer> body() {
         return call.body().get();
+    }
+
+    /** The parsed body. Fails with an {@link IllegalArgumentException} if it does not match the type. */
+    <T> CompletionStage<T> body(Class<T> type) {
+        return body().thenApply(json -> AdminCodec.readRequest(json.getBytes(), type));
     }
 }

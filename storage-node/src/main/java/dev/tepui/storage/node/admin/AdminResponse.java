@@ -1,11 +1,13 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.Bodies;
 import dev.tepui.storage.model.command.Reply;
 
 /** An HTTP response of the admin port. */
 public record AdminResponse(int status, String contentType, byte[] body) {
-    static AdminResponse json(int status, byte[] body) {
-        return new AdminResponse(status, "application/json", body);
+    static AdminResponse json(int status, Object body) {
+        return new AdminResponse(status, "application/json", AdminCodec.write(body));
     }
 
     /** Status 200 with an empty JSON object. */
@@ -14,7 +16,7 @@ public record AdminResponse(int status, String contentType, byte[] body) {
     }
 
     static AdminResponse error(int status, String error, String message) {
-        return json(status, AdminJson.error(error, message));
+        return json(status, new Bodies.Failure(error, message));
     }
 
     /** Maps a rejection by the catalogue to an HTTP error. */

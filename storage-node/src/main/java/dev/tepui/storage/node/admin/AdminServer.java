@@ -4,8 +4,8 @@ import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
+import dev.tepui.storage.wire.http.BoundedBody;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -31,7 +31,7 @@ public final class AdminServer {
     /** A CreateTable request with 50 long tags has 20 KB. */
     static final int BODY_MAX_BYTES = 256 * 1024;
 
-    private static final long BODY_WITHIN_SECONDS = 10;
+    private static final long BODY_TIMEOUT_MILLIS = 10_000;
     private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
 
     private static final int IDLE_SECONDS = 60;
@@ -158,19 +158,7 @@ public final class AdminServer {
     }
 
     private static CompletionStage<Buffer> body(HttpServerRequest request) {
-        Promise<Buffer> promise = Promise.promise();
-        Buffer body = Buffer.buffer();
-        request.handler(part -> {
-            if (body.length() + part.length() > BODY_MAX_BYTES) {
-                request.pause();
-                promise.tryFail(new IllegalArgumentException("the request body exceeds " + BODY_MAX_BYTES + " bytes"));
-            } else {
-                body.appendBuffer(part);
-            }
-        });
-        request.endHandler(end -> promise.tryComplete(body));
-        request.exceptionHandler(promise::tryFail);
-        return promise.future().timeout(BODY_WITHIN_SECONDS, TimeUnit.SECONDS).toCompletionStage();
+        return BoundedBody.read(request, BODY_MAX_BYTES, BODY_TIMEOUT_MILLIS).toCompletionStage();
     }
 
     private static CompletionStage<AdminResponse> done(AdminResponse response) {

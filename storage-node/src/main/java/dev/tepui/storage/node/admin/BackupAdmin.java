@@ -1,5 +1,7 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.BackupState;
+import dev.tepui.admin.Bodies;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Attempt;
@@ -9,7 +11,6 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.wire.json.JsonText;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -33,8 +34,8 @@ public final class BackupAdmin {
         routes.addPoolRoute("GET /v1/backups/?", request -> list());
         routes.addPoolRoute(
                 "POST /v1/backups/?",
-                request -> request.body()
-                        .thenApply(body -> BackupsJson.postBackup(AdminJson.object(body)))
+                request -> request.body(Bodies.BackupRequest.class)
+                        .thenApply(BackupAdmin::validated)
                         .thenCompose(wanted ->
                                 post(wanted, fences.attempt(request.headers(), "/v1/backups/" + wanted.resource()))));
         routes.addPoolRoute("DELETE /v1/backups/(.+)", request -> delete(request.pathParameter()));
@@ -50,21 +51,22 @@ public final class BackupAdmin {
                 throw new Groups.UnavailableException(
                         "The pool has not taken over the backups of its predecessors yet");
             }
-            JsonText out = new JsonText().beginObject();
-            out.name("backups").beginArray();
-            CompletionStage<JsonText> written = CompletableFuture.completedFuture(out);
-            for (Backup backup : catalogue.backups().values()) {
-                written = written.thenCombine(failure(backup), (before, failure) -> {
-                    BackupsJson.write(out, backup, tableArn(backup), failure);
-                    return out;
-                });
-            }
-            return written.thenApply(
-                    all -> AdminResponse.json(200, all.endArray().endObject().toBytes()));
+            return TableStates.all(catalogue.backups().values(), this::describe)
+                    .thenApply(all -> AdminResponse.json(200, new Bodies.BackupList(all)));
         });
     }
 
-    CompletionStage<AdminResponse> post(BackupsJson.PostBackup wanted, Attempt attemptOrNull) {
+    private static Bodies.BackupRequest validated(Bodies.BackupRequest body) {
+        if (!AdminJson.required("name", body.name()).matches("[a-zA-Z0-9_.-]{3,255}")) {
+            throw new IllegalArgumentException(
+                    "the name of a backup must have 3 to 255 letters, digits, dots, dashes or underscores");
+        }
+        AdminJson.required("tableName", body.tableName());
+        AdminJson.required("resource", body.resource());
+        return body;
+    }
+
+    CompletionStage<AdminResponse> post(Bodies.BackupRequest wanted, Attempt attemptOrNull) {
         return tables.latest().thenCompose(catalogue -> {
             Table table = catalogue.get(wanted.tableName());
             return table == null
@@ -84,19 +86,30 @@ public final class BackupAdmin {
 
     private CompletionStage<AdminResponse> respond(Reply reply) {
         return switch (reply) {
-            case Reply.BackupIs(Backup backup) ->
-                failure(backup).thenApply(failure -> {
-                    JsonText out = new JsonText();
-                    BackupsJson.write(out, backup, tableArn(backup), failure);
-                    return AdminResponse.json(200, out.toBytes());
-                });
+            case Reply.BackupIs(Backup backup) -> describe(backup).thenApply(state -> AdminResponse.json(200, state));
             case Reply.Rejected rejected -> CompletableFuture.completedFuture(AdminResponse.of(rejected));
             default -> throw new IllegalStateException("unexpected reply from the catalogue: " + reply);
         };
     }
 
-    private String tableArn(Backup backup) {
-        return TableStates.arn(region, backup.table().name());
+    private CompletionStage<BackupState> describe(Backup backup) {
+        String tableArn = TableStates.arn(region, backup.table().name());
+        return failure(backup)
+                .thenApply(failure -> new BackupState(
+                        backup.id(),
+                        backup.arn(tableArn),
+                        backup.name(),
+                        backup.type().name(),
+                        backup.status().name(),
+                        backup.table().name(),
+                        tableArn,
+                        backup.createdAtMillis() / 1e3,
+                        AdminJson.seconds(backup.atMillis()),
+                        AdminJson.seconds(backup.expiresAtMillis()),
+                        backup.items(),
+                        backup.bytes(),
+                        backup.resource(),
+                        failure));
     }
 
     /** Returns the reason why a backup is stalled. */

@@ -1,14 +1,12 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.Bodies;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.FencingTokens;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.MultiMap;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -26,51 +24,38 @@ public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator ra
     public void register(AdminRoutes routes) {
         routes.addPoolRoute("POST /v1/fences", request -> request.body().thenCompose(body -> issue()));
         routes.addPoolRoute(
-                "POST /v1/fences/check", request -> request.body().thenCompose(body -> check(AdminJson.object(body))));
+                "POST /v1/fences/check",
+                request -> request.body(Bodies.FenceCheck.class).thenCompose(this::check));
     }
 
     /** Issues the token for one change. Responds with 404, as older releases do, while the pool has no fences. */
     CompletionStage<AdminResponse> issue() {
         return tables.latest()
                 .thenCompose(caughtUp -> tokens.areAvailable()
-                        ? tokens.next().thenApply(FenceAdmin::issued)
+                        ? tokens.next().thenApply(token -> AdminResponse.json(200, new Bodies.FencingToken(token)))
                         : CompletableFuture.completedFuture(AdminResponse.error(
                                 404, "NotFound", "fencing tokens are unavailable until all members are upgraded")));
-    }
-
-    private static AdminResponse issued(long token) {
-        return AdminResponse.json(
-                200,
-                new JsonText().beginObject().member("token", token).endObject().toBytes());
     }
 
     /**
      * Identifies the table that currently has a name. Responds with 409 if a later attempt has raised the body's fence.
      */
-    CompletionStage<AdminResponse> check(JsonObject body) {
-        String name = AdminJson.string(body, "tableName");
-        Fence fence = body.containsKey("fence") ? Fence.parse(AdminJson.string(body, "fence")) : null;
+    CompletionStage<AdminResponse> check(Bodies.FenceCheck body) {
+        String name = AdminJson.required("tableName", body.tableName());
+        Fence fence = body.fence() == null ? null : Fence.parse(body.fence());
         // Only a pool with fences passes one to the operator, but this member may not know that yet.
         return tables.latest()
                 .thenCompose(caughtUp -> tables.seenBy(tokens.areAvailable() ? Attempt.fencedBy(fence) : null, name))
                 .thenApply(table -> table == null
                         ? AdminResponse.error(404, "NotFound", "Table not found: " + name)
-                        : AdminResponse.json(200, identity(table)))
+                        : AdminResponse.json(
+                                200,
+                                new Bodies.TableIdentity(
+                                        table.name(), table.id(), table.status().shown(), table.resource())))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof Tables.SupersededException superseded
                         ? CompletableFuture.completedFuture(
                                 AdminResponse.error(409, "Superseded", superseded.getMessage()))
                         : CompletableFuture.failedFuture(failure));
-    }
-
-    private static byte[] identity(Table table) {
-        return new JsonText()
-                .beginObject()
-                .member("name", table.name())
-                .member("id", table.id())
-                .member("status", table.status().shown())
-                .member("resource", table.resource())
-                .endObject()
-                .toBytes();
     }
 
     /**

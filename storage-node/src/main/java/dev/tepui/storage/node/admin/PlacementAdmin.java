@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.PoolMembers;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.MemberList;
@@ -18,7 +19,7 @@ public record PlacementAdmin(Tables tables, Groups groups, Supplier<Placement> p
     public void register(AdminRoutes routes, FenceAdmin fences) {
         routes.addPoolRoute("PUT /v1/members", request -> {
             Attempt attempt = fences.attempt(request.headers(), request.path());
-            return request.body().thenCompose(body -> place(AdminJson.members(body), attempt));
+            return request.body(PoolMembers.class).thenCompose(body -> place(body, attempt));
         });
         routes.addPoolRoute("POST /v1/groups/([0-9]{1,9})/split", this::split);
     }
@@ -32,10 +33,11 @@ public record PlacementAdmin(Tables tables, Groups groups, Supplier<Placement> p
         return request.body().thenCompose(wanted::begin);
     }
 
-    private CompletionStage<AdminResponse> place(AdminJson.PutMembers wanted, Attempt attemptOrNull) {
+    private CompletionStage<AdminResponse> place(PoolMembers wanted, Attempt attemptOrNull) {
         Placement present = placement.get();
-        MemberList members =
-                MemberList.parse(wanted.members(), present.members().raftPort());
+        MemberList members = MemberList.parse(
+                AdminJson.required("members", wanted.members()),
+                present.members().raftPort());
         return tables.changedBy(attemptOrNull)
                 .place(members, wanted.cells(), present.places().size())
                 .thenApply(reply -> reply instanceof Reply.Rejected rejected

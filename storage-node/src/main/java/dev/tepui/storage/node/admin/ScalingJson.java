@@ -99,12 +99,12 @@ final class ScalingJson {
     }
 
     /**
-     * Writes the ranges that the table's resource declares, and all scaled dimensions as {@code scaledUnits}.
+     * Writes the ranges that the table's resource declares, as a value.
      *
      * @param targets the table's scalable targets, sorted by dimension
      */
     static void write(JsonOutput out, List<ScalableTarget> targets) {
-        out.name("autoscaling").beginObject();
+        out.beginObject();
         targets.stream().filter(target -> target.of().index() == null).forEach(target -> range(out, target));
         List<String> indexes = targets.stream()
                 .filter(target -> target.declared() != null && target.of().index() != null)
@@ -123,14 +123,7 @@ final class ScalingJson {
             }
             out.endArray();
         }
-        out.endObject().name("scaledUnits").beginArray();
-        for (ScalableTarget target : targets) {
-            out.beginObject()
-                    .member("index", target.of().index())
-                    .member("units", target.of().units().name())
-                    .endObject();
-        }
-        out.endArray();
+        out.endObject();
     }
 
     private static void range(JsonOutput out, ScalableTarget target) {

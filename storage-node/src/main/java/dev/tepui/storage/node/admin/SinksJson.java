@@ -284,31 +284,8 @@ final class SinksJson {
                         name + " must be one of " + Arrays.toString(type.getEnumConstants())));
     }
 
-    /** Writes a table's sinks with their progress, if there are any. */
-    static void write(JsonOutput out, List<SinkState> sinks) {
-        if (sinks.isEmpty()) {
-            return;
-        }
-        out.name("streamSinks").beginArray();
-        for (SinkState state : sinks) {
-            out.beginObject().name("definition");
-            write(out, state.sink().sink());
-            out.member("status", state.sink().status().name())
-                    .member("oldestSeconds", state.oldestSeconds())
-                    .member("lastFailure", state.lastFailure());
-            if (state.snapshot() != null && state.snapshot().isKnown()) {
-                out.name("snapshot")
-                        .beginObject()
-                        .member("completed", !state.snapshot().isPending())
-                        .member("percent", state.snapshot().percent())
-                        .endObject();
-            }
-            out.endObject();
-        }
-        out.endArray();
-    }
-
-    private static void write(JsonOutput out, StreamSink sink) {
+    /** Writes a sink as a value. */
+    static void write(JsonOutput out, StreamSink sink) {
         Endpoint endpoint = sink.endpoint();
         out.beginObject().member("name", sink.name());
         SinkTargetJson.write(out, endpoint.target());

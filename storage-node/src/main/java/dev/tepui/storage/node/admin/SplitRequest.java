@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.background.maintenance.SplitPolicy;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
@@ -7,7 +8,6 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.CompletableFuture;
@@ -27,14 +27,9 @@ record SplitRequest(Groups groups, Placement placement, int group) {
         }
         PlannedSplit wanted = requestedSplit(body);
         return groups.write(Replica.CATALOGUE, new Command.BeginSplit(group, wanted.firstHash()))
-                .thenApply(reply -> {
-                    if (reply instanceof Reply.Rejected rejected) {
-                        return AdminResponse.of(rejected);
-                    }
-                    JsonText out = new JsonText();
-                    AdminJson.write(out, wanted);
-                    return AdminResponse.json(202, out.toBytes());
-                });
+                .thenApply(reply -> reply instanceof Reply.Rejected rejected
+                        ? AdminResponse.of(rejected)
+                        : AdminResponse.json(202, new NodeStatus.Split(group, wanted.firstHash())));
     }
 
     private PlannedSplit requestedSplit(Buffer body) {

@@ -1,173 +1,216 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.Quotas;
+import dev.tepui.admin.SweepSettings;
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.VersionState;
-import dev.tepui.storage.node.admin.NodeStatus.Section;
+import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
+import dev.tepui.storage.model.table.TableDefinition.Throughput;
+import dev.tepui.storage.node.admin.StatusReport.Section;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.load.MemberLoad;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionContact;
-import dev.tepui.storage.wire.json.JsonOutput;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
-/** Creates the sections of {@link NodeStatus}. Each section reads the current state from its supplier. */
+/** Creates the sections of {@link StatusReport}. Each section reads the current state from its supplier. */
 public final class StatusSections {
     private StatusSections() {}
 
     /** The pool's version, and the members that delay its upgrade. */
     public static Section poolVersion(Supplier<VersionState> version) {
-        return out -> write(out.name("poolVersion"), version.get());
+        return status -> status.put("poolVersion", describe(version.get()));
     }
 
     /** The size and free space of the data volume. */
     public static Section disk(Supplier<Disk> disk) {
-        return out -> write(out.name("disk"), disk.get());
+        return status -> status.put("disk", describe(disk.get()));
     }
 
     /** The node's load in the last minute; omitted while it is unknown. */
     public static Section load(Supplier<Optional<MemberLoad>> load) {
-        return out -> load.get().ifPresent(known -> write(out.name("load"), known));
+        return status -> load.get().ifPresent(known -> status.put("load", describe(known)));
     }
 
     /** Whether backups can be written and read, and what the pool holds back after a total loss. */
     public static Section objectStore(Supplier<ObjectStoreProbe.State> store, Supplier<Catalogue> catalogue) {
-        return out -> write(out.name("objectStore"), store.get(), catalogue.get());
+        return status -> status.put("objectStore", describe(store.get(), catalogue.get()));
     }
 
     /** Where users' migrations, imports and exports may use the node's own credentials. */
     public static Section restrictions(AllowedSources sources, List<String> locations) {
-        return out -> {
-            out.name("restrictions").beginObject().name("migrationSources").beginArray();
-            sources.patterns().forEach(out::string);
-            out.endArray().name("locations").beginArray();
-            locations.forEach(out::string);
-            out.endArray().endObject();
-        };
+        return status -> status.put("restrictions", new NodeStatus.Restrictions(sources.patterns(), locations));
     }
 
     /** The certificates that the node uses. */
     public static Section tls(Supplier<TlsState> tls) {
-        return out -> TlsJson.write(out, tls.get());
+        return status -> status.put("tls", describe(tls.get()));
     }
 
     /** The access settings and recently denied requests. */
     public static Section access(Supplier<AccessState> access) {
-        return out -> access.get().write(out.name("access"));
+        return status -> status.put("access", access.get().describe());
     }
 
     /** The encryption of files; omitted if the supplier returns null. */
-    public static Section encryption(Supplier<EncryptionJson.State> encryption) {
-        return out -> EncryptionJson.write(out, encryption.get());
+    public static Section encryption(Supplier<EncryptionState> encryption) {
+        return status ->
+                Optional.ofNullable(encryption.get()).ifPresent(state -> status.put("encryption", state.describe()));
     }
 
     /** The links to other regions. */
     public static Section regions(Supplier<List<RegionContact>> regions) {
-        return out -> RegionsJson.write(out, regions.get());
+        return status -> {
+            List<RegionContact> all = regions.get();
+            status.put(
+                    "regions",
+                    all.isEmpty()
+                            ? null
+                            : all.stream().map(StatusSections::describe).toList());
+        };
     }
 
     /** The pool-wide settings and limits in the catalogue. */
     public static Section settings(Supplier<Catalogue> catalogue) {
-        return out -> {
+        return status -> {
             Catalogue current = catalogue.get();
-            AdminJson.write(out.name("timeToLive"), current.sweeps());
-            LimitsJson.write(out, current);
+            status.put(
+                    "timeToLive",
+                    new SweepSettings(current.sweeps().rate(), current.sweeps().paused()));
+            if (current.supports(PoolFeature.QUOTAS)) {
+                status.put("quotas", quotas(current));
+                status.put("provisioned", provisioned(current));
+            }
         };
     }
 
     /** The placement of groups; {@code groupsLeft} counts those that are moving or still have to move. */
     public static Section placement(Supplier<Placement> placement, ToIntFunction<Placement> groupsLeft) {
-        return out -> {
+        return status -> {
             Placement current = placement.get();
-            write(out.name("placement"), current, groupsLeft.applyAsInt(current));
+            status.put("placement", describe(current, groupsLeft.applyAsInt(current)));
         };
     }
 
-    private static void write(JsonOutput out, VersionState version) {
-        out.beginObject().member("current", version.current()).member("known", version.known());
-        if (!version.keptBackBy().isEmpty()) {
-            out.name("keptBackBy").beginArray();
-            version.keptBackBy().forEach(out::string);
-            out.endArray();
-        }
-        out.endObject();
+    private static NodeStatus.PoolVersion describe(VersionState version) {
+        return new NodeStatus.PoolVersion(version.current(), version.known(), version.keptBackBy());
     }
 
-    private static void write(JsonOutput out, Disk disk) {
-        out.beginObject()
-                .member("totalBytes", disk.totalBytes())
-                .member("freeBytes", disk.freeBytes())
-                .member("low", disk.low())
-                .endObject();
+    private static NodeStatus.Disk describe(Disk disk) {
+        return new NodeStatus.Disk(disk.totalBytes(), disk.freeBytes(), disk.low());
     }
 
-    private static void write(JsonOutput out, MemberLoad load) {
-        out.beginObject();
-        write(out, "processors", load.cpus());
-        write(out, "processorShare", load.cpuShare());
-        write(out, "readUnitsPerSecond", load.readUnitsPerSecond());
-        write(out, "writeUnitsPerSecond", load.writeUnitsPerSecond());
-        load.readUnitsCeiling().ifPresent(units -> write(out, "readUnitsCeiling", units));
-        load.writeUnitsCeiling().ifPresent(units -> write(out, "writeUnitsCeiling", units));
-        write(out, "diskShare", load.diskShare());
-        out.member("refused", load.rejected()).endObject();
+    private static NodeStatus.Load describe(MemberLoad load) {
+        return new NodeStatus.Load(
+                rounded(load.cpus()),
+                rounded(load.cpuShare()),
+                rounded(load.readUnitsPerSecond()),
+                rounded(load.writeUnitsPerSecond()),
+                rounded(load.readUnitsCeiling()),
+                rounded(load.writeUnitsCeiling()),
+                rounded(load.diskShare()),
+                load.rejected());
     }
 
-    /** With three decimals. */
-    private static void write(JsonOutput out, String name, double value) {
-        out.name(name).number(Math.round(value * 1_000) / 1_000.0);
+    private static Double rounded(OptionalDouble value) {
+        return value.isPresent() ? rounded(value.getAsDouble()) : null;
     }
 
-    private static void write(JsonOutput out, ObjectStoreProbe.State store, Catalogue catalogue) {
-        out.beginObject().member("configured", store.configured());
-        if (store.failure() != null) {
-            out.member("failure", store.failure());
-        }
-        if (store.rpo() != null) {
-            out.name("rpo").beginObject();
-            if (store.rpo().seconds() != null) {
-                out.member("seconds", store.rpo().seconds().longValue());
-            }
-            out.name("unprotectedTables").beginArray();
-            store.rpo().unprotectedTables().forEach(out::string);
-            out.endArray().endObject();
-        }
-        if (store.missingKey() != null) {
-            out.member("missingKey", store.missingKey());
-        }
-        if (store.configured()) {
-            TakeoverAdmin.writeStatus(out, catalogue);
-        }
-        out.endObject();
+    private static double rounded(double value) {
+        return Math.round(value * 1_000) / 1_000.0;
     }
 
-    private static void write(JsonOutput out, Placement placement, int left) {
-        out.beginObject()
-                .member("version", placement.version())
-                .member("members", placement.members().text())
-                .member("cells", placement.cells())
-                .member("left", left);
-        out.name("groups").beginArray();
+    private static NodeStatus.ObjectStore describe(ObjectStoreProbe.State store, Catalogue catalogue) {
+        return new NodeStatus.ObjectStore(
+                store.configured(),
+                store.failure(),
+                store.rpo() == null
+                        ? null
+                        : new NodeStatus.Rpo(store.rpo().seconds(), store.rpo().unprotectedTables()),
+                store.missingKey(),
+                store.configured() ? TakeoverAdmin.summary(catalogue) : null);
+    }
+
+    private static NodeStatus.Tls describe(TlsState tls) {
+        return tls.api() == null && tls.members() == null && tls.operator() == null
+                ? null
+                : new NodeStatus.Tls(describe(tls.api()), describe(tls.members()), describe(tls.operator()));
+    }
+
+    private static NodeStatus.Certificate describe(TlsState.Use use) {
+        if (use == null) {
+            return null;
+        }
+        String plain = Boolean.TRUE.equals(use.plain()) ? "Open" : "Closed";
+        return new NodeStatus.Certificate(
+                use.certificate(),
+                use.certificate() == null ? null : use.expiresAtSeconds(),
+                use.ca(),
+                use.plain() == null ? null : plain,
+                use.plainTo(),
+                use.failure());
+    }
+
+    private static NodeStatus.Region describe(RegionContact contact) {
+        return new NodeStatus.Region(
+                contact.region(),
+                contact.reachable(),
+                AdminJson.seconds(contact.lastMillis() - contact.lastMillis() % 1_000),
+                contact.clockAheadMillis(),
+                contact.failure());
+    }
+
+    private static Quotas quotas(Catalogue catalogue) {
+        return new Quotas(
+                catalogue.quotas().tableReads(),
+                catalogue.quotas().tableWrites(),
+                catalogue.quotas().poolReads(),
+                catalogue.quotas().poolWrites());
+    }
+
+    private static NodeStatus.Provisioned provisioned(Catalogue catalogue) {
+        List<Throughput> provisioned = catalogue.tables().values().stream()
+                .map(Table::definition)
+                .flatMap(table -> Stream.concat(
+                        Stream.ofNullable(table.provisionedThroughput()),
+                        table.globalIndexes().stream().map(GlobalIndex::provisionedThroughput)))
+                .filter(Objects::nonNull)
+                .toList();
+        return new NodeStatus.Provisioned(
+                provisioned.stream().mapToLong(Throughput::readUnits).sum(),
+                provisioned.stream().mapToLong(Throughput::writeUnits).sum());
+    }
+
+    private static NodeStatus.Placement describe(Placement placement, int left) {
+        List<NodeStatus.Place> places = new ArrayList<>();
         for (int group = 0; group < placement.places().size(); group++) {
             Placement.Place place = placement.place(group);
-            out.beginObject().member("cell", place.cell());
-            if (place.isMoving()) {
-                out.member("from", place.from());
-            }
-            out.member("firstHash", placement.layout().firstHash(group))
-                    .member("lastHash", placement.layout().lastHash(group))
-                    .endObject();
+            places.add(new NodeStatus.Place(
+                    place.cell(),
+                    place.isMoving() ? place.from() : null,
+                    placement.layout().firstHash(group),
+                    placement.layout().lastHash(group)));
         }
-        out.endArray();
-        if (placement.planned() != null) {
-            out.name("split");
-            AdminJson.write(out, placement.planned());
-        }
-        out.endObject();
+        Placement.PlannedSplit split = placement.planned();
+        return new NodeStatus.Placement(
+                placement.version(),
+                placement.members().text(),
+                placement.cells(),
+                left,
+                places,
+                split == null ? null : new NodeStatus.Split(split.group(), split.firstHash()));
     }
 }

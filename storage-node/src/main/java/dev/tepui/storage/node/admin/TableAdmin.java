@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.Bodies;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
@@ -13,11 +14,9 @@ import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.PolicyJson;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -68,11 +67,11 @@ public final class TableAdmin {
                 request -> forPool.apply(request).cancelRestoreInPlace(request.pathParameter()));
         routes.addPoolRoute("PUT /v1/time-to-live", request -> {
             TableAdmin admin = forPool.apply(request);
-            return request.body().thenCompose(body -> admin.setSweeps(AdminJson.sweeps(body)));
+            return request.body(dev.tepui.admin.SweepSettings.class).thenCompose(admin::setSweeps);
         });
         routes.addPoolRoute("PUT /v1/quotas", request -> {
             TableAdmin admin = forPool.apply(request);
-            return request.body().thenCompose(body -> admin.setQuotas(LimitsJson.quotas(body)));
+            return request.body(dev.tepui.admin.Quotas.class).thenCompose(admin::setQuotas);
         });
     }
 
@@ -84,12 +83,7 @@ public final class TableAdmin {
     CompletionStage<AdminResponse> list() {
         return tables.latest()
                 .thenCompose(catalogue -> states.of(catalogue.tables().values()))
-                .thenApply(all -> {
-                    JsonText out = new JsonText().beginObject();
-                    out.name("tables").beginArray();
-                    all.forEach(state -> state.write(out));
-                    return AdminResponse.json(200, out.endArray().endObject().toBytes());
-                });
+                .thenApply(all -> AdminResponse.json(200, new Bodies.TableList(all)));
     }
 
     CompletionStage<AdminResponse> get(String name) {
@@ -163,7 +157,7 @@ public final class TableAdmin {
 
     /** {@code body} has the members {@code tableId} and {@code restoreFrom}. */
     CompletionStage<AdminResponse> restoreInPlace(String name, JsonObject body) {
-        RestoreSource source = BackupsJson.source(body.getValue("restoreFrom"));
+        RestoreSource source = RestoreSourceJson.read(body.getValue("restoreFrom"));
         if (source == null) {
             throw new IllegalArgumentException("restoreFrom must be an object");
         }
@@ -180,22 +174,20 @@ public final class TableAdmin {
         return reply instanceof Reply.Rejected rejected ? done(AdminResponse.of(rejected)) : get(name);
     }
 
-    CompletionStage<AdminResponse> setSweeps(SweepSettings sweeps) {
-        return tables.setSweeps(sweeps)
-                .thenApply(reply -> reply instanceof Reply.Rejected rejected
-                        ? AdminResponse.of(rejected)
-                        : AdminResponse.json(200, AdminJson.sweeps(sweeps)));
+    private CompletionStage<AdminResponse> setSweeps(dev.tepui.admin.SweepSettings body) {
+        return echo(body, tables.setSweeps(new SweepSettings(body.sweepRate(), body.paused())));
     }
 
-    CompletionStage<AdminResponse> setQuotas(Quotas quotas) {
-        return tables.setQuotas(quotas).thenApply(reply -> {
-            if (reply instanceof Reply.Rejected rejected) {
-                return AdminResponse.of(rejected);
-            }
-            JsonText out = new JsonText();
-            LimitsJson.write(out, quotas);
-            return AdminResponse.json(200, out.toBytes());
-        });
+    private CompletionStage<AdminResponse> setQuotas(dev.tepui.admin.Quotas body) {
+        return echo(
+                body,
+                tables.setQuotas(
+                        new Quotas(body.tableReads(), body.tableWrites(), body.poolReads(), body.poolWrites())));
+    }
+
+    private static CompletionStage<AdminResponse> echo(Object body, CompletionStage<Reply> change) {
+        return change.thenApply(reply ->
+                reply instanceof Reply.Rejected rejected ? AdminResponse.of(rejected) : AdminResponse.json(200, body));
     }
 
     /** {@code rejectionOrNull} is the reason why the declared policies were rejected. */
@@ -208,11 +200,7 @@ public final class TableAdmin {
     }
 
     private CompletionStage<AdminResponse> respond(Table table, String rejectionOrNull) {
-        return states.of(List.of(table)).thenApply(state -> {
-            JsonText out = new JsonText();
-            state.get(0).rejecting(rejectionOrNull).write(out);
-            return AdminResponse.json(200, out.toBytes());
-        });
+        return states.of(table, rejectionOrNull).thenApply(state -> AdminResponse.json(200, state));
     }
 
     private static AdminResponse notFound(String name) {

@@ -1,8 +1,10 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +47,18 @@ record TableExpiry(long deletedItems, long lastSweepSeconds, long lagSeconds) {
                 expired.state().deletedItems(),
                 expired.state().lastSweepSeconds(),
                 expired.oldestSeconds() == 0 ? 0 : nowSeconds - expired.oldestSeconds());
+    }
+
+    /** Returns null if the table has never had a time to live. */
+    TableState.TimeToLive describe(TimeToLive settings) {
+        return settings.version() == 0
+                ? null
+                : new TableState.TimeToLive(
+                        settings.status().name(),
+                        settings.attribute(),
+                        deletedItems,
+                        lagSeconds,
+                        lastSweepSeconds > 0 ? lastSweepSeconds : null);
     }
 
     private TableExpiry plus(TableExpiry other) {

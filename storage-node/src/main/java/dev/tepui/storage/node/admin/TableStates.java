@@ -1,5 +1,8 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.MigrationState;
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.storage.background.delivery.Backlog;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Capture;
@@ -8,15 +11,18 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableTarget;
+import dev.tepui.storage.model.table.Consumers;
+import dev.tepui.storage.model.table.IndexDefinition;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
 import dev.tepui.storage.model.table.TableIndex;
+import dev.tepui.storage.model.table.TableStream;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.region.ReplicaErrors;
-import dev.tepui.storage.wire.json.JsonOutput;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -68,95 +74,17 @@ public final class TableStates {
         this.groups = parts.groups();
     }
 
-    /**
-     * A table with the data that its groups report.
-     *
-     * @param scaling its scalable targets; null while the pool version does not support them
-     * @param policies the status of its policies
-     * @param replicas its current and pending replica regions
-     * @param migration its live migration, or null
-     */
-    record State(
-            Table table,
-            String arn,
-            ReadReply.StatisticsAre statistics,
-            List<AdminJson.IndexState> indexes,
-            TableExpiry expiry,
-            List<SinkState> sinks,
-            TableBackups backups,
-            List<ScalableTarget> scaling,
-            PolicyStatus policies,
-            List<ReplicaState> replicas,
-            MigrationState migration) {
-
-        /** A table without a migration. */
-        State(
-                Table table,
-                String arn,
-                ReadReply.StatisticsAre statistics,
-                List<AdminJson.IndexState> indexes,
-                TableExpiry expiry,
-                List<SinkState> sinks,
-                TableBackups backups,
-                List<ScalableTarget> scaling,
-                PolicyStatus policies,
-                List<ReplicaState> replicas) {
-            this(table, arn, statistics, indexes, expiry, sinks, backups, scaling, policies, replicas, null);
-        }
-
-        State with(MigrationState migrationOrNull) {
-            return new State(
-                    table,
-                    arn,
-                    statistics,
-                    indexes,
-                    expiry,
-                    sinks,
-                    backups,
-                    scaling,
-                    policies,
-                    replicas,
-                    migrationOrNull);
-        }
-        /**
-         * Returns a copy with the reason why the declared policies were rejected; null means that they were accepted.
-         */
-        State rejecting(String policiesOrNull) {
-            return new State(
-                    table,
-                    arn,
-                    statistics,
-                    indexes,
-                    expiry,
-                    sinks,
-                    backups,
-                    scaling,
-                    new PolicyStatus(policiesOrNull, policies.warnings()),
-                    replicas,
-                    migration);
-        }
-
-        void write(JsonOutput out) {
-            AdminJson.table(out, this);
-        }
-    }
-
     /** The states in the order of the tables. */
-    CompletionStage<List<State>> of(Collection<Table> tables) {
+    CompletionStage<List<TableState>> of(Collection<Table> tables) {
         List<Table> listed = List.copyOf(tables);
-        List<State> states = new ArrayList<>();
+        List<TableState> states = new ArrayList<>();
         CompletionStage<?> done = CompletableFuture.completedFuture(null);
         for (int first = 0; first < listed.size(); first += TABLES_AT_ONCE) {
             List<Table> some = listed.subList(first, Math.min(first + TABLES_AT_ONCE, listed.size()));
-            done = done.thenCompose(before -> all(some, this::stateWithMigration))
+            done = done.thenCompose(before -> all(some, table -> of(table, null)))
                     .thenAccept(states::addAll);
         }
         return done.thenApply(complete -> states);
-    }
-
-    private CompletionStage<State> stateWithMigration(Table table) {
-        return state(table)
-                .thenCombine(MigrationState.of(groups, table, parts.poolMillis().get()), State::with);
     }
 
     /** Why deleting a table would lose writes that another region lacks; null when it would not. */
@@ -175,52 +103,75 @@ public final class TableStates {
         return "arn:aws:dynamodb:" + region + ":000000000000:table/" + table;
     }
 
-    private CompletionStage<State> state(Table table) {
+    /** {@code rejectionOrNull} is the reason why the declared policies were rejected. */
+    CompletionStage<TableState> of(Table table, String rejectionOrNull) {
         String arn = arn(parts.region(), table.name());
         Catalogue known = parts.catalogue().get();
-        List<ScalableTarget> scaling = !known.supports(PoolFeature.TABLE_AUTOSCALING) ? null : known.scalingOf(table);
-        PolicyStatus policies = PolicyStatus.of(table, null, known.poolVersion());
-        CompletionStage<TableBackups> backups = TableBackups.of(
-                groups,
-                table,
-                known,
-                parts.poolMillis().get().orElse(0),
-                parts.obstacle().get());
-        if (table.status() == Table.Status.DELETING) {
-            return backups.thenApply(restorable -> new State(
-                    table,
-                    arn,
-                    ReadReply.StatisticsAre.NONE,
-                    List.of(),
-                    TableExpiry.NONE,
-                    List.of(),
-                    restorable,
-                    scaling,
-                    policies,
-                    List.of()));
-        }
-        CompletionStage<ReadReply.StatisticsAre> statistics = statistics(table.number());
-        CompletionStage<List<AdminJson.IndexState>> indexes =
-                all(table.consumers().indexes().all(), index -> indexState(table, index));
-        CompletionStage<List<SinkState>> sinks =
-                all(table.consumers().sinks().wanted(), sink -> SinkState.of(groups, table, sink, this::ageSeconds));
-        CompletionStage<List<ReplicaState>> replicas =
-                all(table.consumers().replicas().all(), replica -> ReplicaState.of(groups, table, replica));
-        return TableExpiry.of(groups, table, parts.poolMillis().get())
-                .thenCompose(expiry -> sinks.thenCompose(sunk ->
-                        backups.thenCompose(restorable -> replicas.thenCompose(others -> statistics.thenCombine(
-                                indexes,
-                                (counts, states) -> new State(
-                                        table,
-                                        arn,
-                                        counts,
-                                        states,
-                                        expiry,
-                                        sunk,
-                                        restorable,
-                                        scaling,
-                                        policies,
-                                        others))))));
+        OptionalLong now = parts.poolMillis().get();
+        List<ScalableTarget> scaling = known.supports(PoolFeature.TABLE_AUTOSCALING) ? known.scalingOf(table) : null;
+        TableStream stream = table.streams().latest();
+        RestoreStates restores = new RestoreStates(known, table);
+        boolean isDeleting = table.status() == Table.Status.DELETING;
+        Consumers consumers = isDeleting ? Consumers.NONE : table.consumers();
+
+        CompletableFuture<ReadReply.StatisticsAre> statistics = isDeleting
+                ? CompletableFuture.completedFuture(ReadReply.StatisticsAre.NONE)
+                : statistics(table.number()).toCompletableFuture();
+        CompletableFuture<List<IndexState>> global = indexes(table, consumers, GlobalIndex.class);
+        CompletableFuture<List<IndexState>> vector = indexes(table, consumers, VectorIndex.class);
+        CompletableFuture<TableExpiry> expiry =
+                TableExpiry.of(groups, table, now).toCompletableFuture();
+        CompletableFuture<List<TableState.Sink>> sinks =
+                all(consumers.sinks().wanted(), sink -> SinkStates.of(groups, table, sink, this::ageSeconds));
+        CompletableFuture<TableState.ContinuousBackups> backups = TableBackups.of(
+                        groups, table, now.orElse(0), parts.obstacle().get())
+                .toCompletableFuture();
+        CompletableFuture<MigrationState> migration =
+                MigrationStates.of(groups, table, now).toCompletableFuture();
+        CompletableFuture<List<TableState.Replica>> replicas =
+                all(consumers.replicas().all(), replica -> ReplicaStates.of(groups, table, replica));
+
+        return CompletableFuture.allOf(statistics, global, vector, expiry, sinks, backups, migration, replicas)
+                .thenApply(done -> new TableState(
+                        table.name(),
+                        table.id(),
+                        table.status().shown(),
+                        table.resource(),
+                        AdminJson.definition(table),
+                        arn,
+                        table.createdAtMillis() / 1e3,
+                        statistics.resultNow().itemCount(),
+                        statistics.resultNow().sizeBytes(),
+                        stream == null ? null : stream.arn(arn),
+                        stream == null ? null : stream.label(),
+                        global.resultNow(),
+                        vector.resultNow(),
+                        expiry.resultNow().describe(table.timeToLive()),
+                        sinks.resultNow(),
+                        scaling == null ? null : AdminJson.tree(out -> ScalingJson.write(out, scaling)),
+                        scaling == null
+                                ? null
+                                : scaling.stream().map(TableStates::scaledUnits).toList(),
+                        backups.resultNow(),
+                        restores.loading(),
+                        restores.inPlace(arn),
+                        PolicyStatus.of(table, rejectionOrNull, known.poolVersion()),
+                        migration.resultNow(),
+                        replicas.resultNow()));
+    }
+
+    private static TableState.ScaledUnits scaledUnits(ScalableTarget target) {
+        return new TableState.ScaledUnits(
+                target.of().index(), target.of().units().name());
+    }
+
+    private CompletableFuture<List<IndexState>> indexes(
+            Table table, Consumers consumers, Class<? extends IndexDefinition> kind) {
+        return all(
+                consumers.indexes().all().stream()
+                        .filter(index -> kind.isInstance(index.definition()))
+                        .toList(),
+                index -> indexState(table, index));
     }
 
     /** Returns 0 while the pool's time is unknown. */
@@ -228,14 +179,31 @@ public final class TableStates {
         return backlog.ageSeconds(parts.poolMillis().get().orElse(0));
     }
 
-    private CompletionStage<AdminJson.IndexState> indexState(Table table, TableIndex index) {
+    private CompletionStage<IndexState> indexState(Table table, TableIndex index) {
         CompletionStage<ReadReply.StatisticsAre> statistics = statistics(index.number());
+        boolean isBackfilling = index.status() == TableIndex.Status.BACKFILLING;
         CompletionStage<Integer> percent = backfillPercent(table, index);
         return Backlog.of(groups, table.number(), ConsumerPropagationStep.captureOf(index))
                 .thenCompose(backlog -> statistics.thenCombine(
                         percent,
-                        (counts, recorded) -> new AdminJson.IndexState(
-                                index, counts, recorded, ageSeconds(backlog), waitsForMemory(index))));
+                        (counts, recorded) -> new IndexState(
+                                index.name(),
+                                dynamoDbStatus(index.status()),
+                                isBackfilling,
+                                isBackfilling ? recorded : null,
+                                waitsForMemory(index),
+                                ageSeconds(backlog),
+                                counts.itemCount(),
+                                counts.sizeBytes(),
+                                arn(parts.region(), table.name()) + "/index/" + index.name())));
+    }
+
+    private static String dynamoDbStatus(TableIndex.Status status) {
+        return switch (status) {
+            case CREATING, BACKFILLING -> "CREATING";
+            case ACTIVE -> "ACTIVE";
+            case DELETING, DROPPING -> "DELETING";
+        };
     }
 
     private boolean waitsForMemory(TableIndex index) {
@@ -289,8 +257,8 @@ public final class TableStates {
         });
     }
 
-    private static <T, R> CompletionStage<List<R>> all(Collection<T> of, Function<T, CompletionStage<R>> question) {
-        CompletionStage<List<R>> all = CompletableFuture.completedFuture(new ArrayList<>());
+    static <T, R> CompletableFuture<List<R>> all(Collection<T> of, Function<T, CompletionStage<R>> question) {
+        CompletableFuture<List<R>> all = CompletableFuture.completedFuture(new ArrayList<>());
         for (T one : of) {
             all = all.thenCombine(question.apply(one), (responses, response) -> {
                 responses.add(response);

@@ -1,15 +1,13 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.Bodies;
+import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.RecoveryState.HeldTable;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
-import dev.tepui.storage.wire.json.JsonOutput;
-import dev.tepui.storage.wire.json.JsonText;
-import dev.tepui.storage.wire.json.TableDefinitionJson;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +26,8 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
     public void register(AdminRoutes routes) {
         routes.addPoolRoute("GET /v1/takeover", request -> get(request.queryParameter("table")));
         routes.addPoolRoute(
-                "PUT /v1/takeover", request -> request.body().thenCompose(body -> put(AdminJson.object(body))));
+                "PUT /v1/takeover",
+                request -> request.body(Bodies.RecoveryDecision.class).thenCompose(this::put));
     }
 
     /** The state with all held tables, or only with the named one. */
@@ -36,33 +35,26 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
         return gate.afterSearch(SEARCH_MILLIS, Objects.requireNonNullElse(tableOrNull, ""))
                 .thenApply(catalogue -> {
                     Takeover takeover = state(catalogue, gate.hasObjectStore());
-                    JsonText out = new JsonText();
-                    writeSummary(out.beginObject(), takeover);
-                    out.name("tables").beginArray();
-                    takeover.held().stream()
+                    List<HeldTable> tables = takeover.held().stream()
                             .filter(table -> tableOrNull == null
                                     || tableOrNull.equals(table.lineage().name()))
-                            .forEach(table -> write(out, table, catalogue));
-                    return AdminResponse.json(200, out.endArray().endObject().toBytes());
+                            .map(table -> describe(table, catalogue))
+                            .toList();
+                    return AdminResponse.json(200, describe(takeover, tables));
                 });
     }
 
     /** Declares exactly {@code lostPools} lost, and skips the recovery of the tables in {@code skip}. */
-    private CompletionStage<AdminResponse> put(JsonObject body) {
-        List<String> lostPools = strings(body, "lostPools");
-        List<String> skip = strings(body, "skip");
+    private CompletionStage<AdminResponse> put(Bodies.RecoveryDecision body) {
         return gate.updater()
-                .update(takeover -> takeover.declaringLost(lostPools).skipping(skip))
+                .update(takeover -> takeover.declaringLost(body.lostPools()).skipping(body.skip()))
                 .thenCompose(done -> get(null));
     }
 
-    /** Writes the member {@code recovery} of the node's status, unless there is nothing to recover. */
-    static void writeStatus(JsonOutput out, Catalogue catalogue) {
+    /** The state for the node's status; null if there is nothing to recover. */
+    static RecoveryState summary(Catalogue catalogue) {
         Takeover takeover = state(catalogue, true);
-        if (!takeover.isTakenOver() || !takeover.held().isEmpty()) {
-            writeSummary(out.name("recovery").beginObject(), takeover);
-            out.endObject();
-        }
+        return takeover.isTakenOver() && takeover.held().isEmpty() ? null : describe(takeover, null);
     }
 
     private static Takeover state(Catalogue catalogue, boolean hasObjectStore) {
@@ -71,47 +63,31 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
                 : Takeover.NONE.found(List.of(), List.of());
     }
 
-    private static void writeSummary(JsonOutput out, Takeover takeover) {
+    private static RecoveryState describe(Takeover takeover, List<HeldTable> tablesOrNull) {
         List<LostTable> held = takeover.held();
-        out.member("searched", takeover.isSearched())
-                .member("problem", takeover.problem())
-                .member("heldCount", held.size());
-        write(
-                out,
-                "heldNames",
+        return new RecoveryState(
+                takeover.isSearched(),
+                takeover.problem(),
+                held.size(),
                 held.stream()
                         .limit(NAMES_IN_STATUS)
                         .map(table -> table.lineage().name())
-                        .toList());
-        write(out, "predecessors", takeover.predecessors());
-        write(out, "lostPools", takeover.declaredLost());
+                        .toList(),
+                takeover.predecessors(),
+                takeover.declaredLost(),
+                tablesOrNull);
     }
 
-    private void write(JsonOutput out, LostTable table, Catalogue catalogue) {
+    private HeldTable describe(LostTable table, Catalogue catalogue) {
         TableLineage lineage = table.lineage();
-        out.beginObject().member("name", lineage.name()).member("peer", table.peer());
-        write(out, "regions", lineage.regions());
-        lineage.recoveryPoint(catalogue).ifPresent(backup -> {
-            out.member(
-                    "backupArn",
-                    backup.arn(TableStates.arn(region, backup.table().name())));
-            out.name("time").epochSeconds(backup.atMillis());
-            TableDefinitionJson.write(out.name("definition"), backup.table().definition());
-        });
-        out.endObject();
-    }
-
-    private static void write(JsonOutput out, String name, List<String> values) {
-        out.name(name).beginArray();
-        values.forEach(out::string);
-        out.endArray();
-    }
-
-    private static List<String> strings(JsonObject body, String name) {
-        if (body.getValue(name, new JsonArray()) instanceof JsonArray array
-                && array.stream().allMatch(String.class::isInstance)) {
-            return array.stream().map(String.class::cast).toList();
-        }
-        throw new IllegalArgumentException(name + " must be a list of strings");
+        return lineage.recoveryPoint(catalogue)
+                .map(backup -> new HeldTable(
+                        lineage.name(),
+                        lineage.regions(),
+                        table.peer(),
+                        backup.arn(TableStates.arn(region, backup.table().name())),
+                        backup.atMillis() / 1e3,
+                        AdminJson.definition(backup.table())))
+                .orElseGet(() -> new HeldTable(lineage.name(), lineage.regions(), table.peer(), null, null, null));
     }
 }

@@ -5,7 +5,6 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.region.VersioningSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableArchive;
 import dev.tepui.storage.model.table.TableIndex;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Completes the deletion of a table:
@@ -78,16 +78,10 @@ public record TableRemovalStep(Groups groups, Supplier<Catalogue> catalogue, Fin
         AllGroups all = new AllGroups(groups);
         CompletionStage<Void> dropped =
                 all.apply(new Command.DropTable(table.number(), Table.numbersTaken(table.definition())));
-        for (TableIndex index : table.consumers().indexes().all()) {
-            dropped = dropped.thenCompose(before -> all.apply(new Command.DropTable(index.number(), 1)));
-        }
-        VersioningSettings stamping = table.consumers().replicas().versioning();
-        if (stamping != null) {
-            dropped = dropped.thenCompose(before -> all.apply(new Command.DropTable(stamping.number(), 1)));
-        }
-        if (table.migration() != null) {
-            int versions = table.migration().versionsNumber();
-            dropped = dropped.thenCompose(before -> all.apply(new Command.DropTable(versions, 1)));
+        IntStream indexes = table.consumers().indexes().all().stream().mapToInt(TableIndex::number);
+        for (int number :
+                IntStream.concat(indexes, table.consumers().versionNumbers()).toArray()) {
+            dropped = dropped.thenCompose(before -> all.apply(new Command.DropTable(number, 1)));
         }
         return dropped.thenCompose(gone -> all.report(new Command.RemoveTable(table.number())));
     }

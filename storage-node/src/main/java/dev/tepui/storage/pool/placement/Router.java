@@ -14,7 +14,6 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.message.MessageKind;
-import dev.tepui.storage.task.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -274,9 +273,7 @@ public final class Router implements Groups {
 
     /** Exponential, capped, with full jitter, so that nodes that lost the same leader do not retry in lockstep. */
     long backoffMillis(int attempts) {
-        RetryLimits limits = parts.limits();
-        return new ExponentialBackoff(limits.backoffMinMillis(), limits.backoffMaxMillis())
-                .withFullJitter(attempts, parts.random());
+        return parts.limits().backoff().withFullJitter(attempts, parts.random());
     }
 
     /** Logs why a request failed, unless this node is stopping. */

@@ -4,8 +4,8 @@ import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.wire.http.BoundedBody;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientAuth;
@@ -242,21 +242,8 @@ public final class RegionServer {
         });
     }
 
-    /** Reads the whole body. Fails if it is too large or arrives too slowly. */
     private static Future<Buffer> body(HttpServerRequest request) {
-        Promise<Buffer> promise = Promise.promise();
-        Buffer body = Buffer.buffer();
-        request.handler(part -> {
-            if (body.length() + part.length() > BODY_MAX_BYTES) {
-                request.pause();
-                promise.tryFail(new IllegalArgumentException("the body has more than " + BODY_MAX_BYTES + " bytes"));
-            } else {
-                body.appendBuffer(part);
-            }
-        });
-        request.endHandler(end -> promise.tryComplete(body));
-        request.exceptionHandler(promise::tryFail);
-        return promise.future().timeout(RegionConnection.RESPONSE_MILLIS, TimeUnit.MILLISECONDS);
+        return BoundedBody.read(request, BODY_MAX_BYTES, RegionConnection.RESPONSE_MILLIS);
     }
 
     private static void reject(HttpServerRequest request, Throwable failure) {

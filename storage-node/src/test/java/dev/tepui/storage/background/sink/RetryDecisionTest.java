@@ -31,13 +31,13 @@ class RetryDecisionTest {
     @Test
     void shouldStallWithoutADeadLetterTarget() {
         assertThat(decide(REJECTED, new RetryDecision.Attempt(1, 2), sink(null, -1)))
-                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.pauseMillis(3, 0.5), 1, 3)));
+                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.BACKOFF.withEqualJitter(3, 0.5), 1, 3)));
     }
 
     @Test
     void shouldRetryTheSameBatchWithoutAResponse() {
         assertThat(decide(DOWN, new RetryDecision.Attempt(80, 0), sink("http://letters", -1)))
-                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.pauseMillis(1, 0.5), 80, 1)));
+                .isEqualTo(new RetryDecision.Retry(new Again(RetryDecision.BACKOFF.withEqualJitter(1, 0.5), 80, 1)));
     }
 
     @Test
@@ -61,11 +61,11 @@ class RetryDecisionTest {
 
     @Test
     void shouldWaitLongerEachTimeUpToABound() {
-        assertThat(RetryDecision.pauseMillis(1, 0)).isEqualTo(100);
-        assertThat(RetryDecision.pauseMillis(1, 1)).isEqualTo(200);
-        assertThat(RetryDecision.pauseMillis(4, 0)).isEqualTo(800);
-        assertThat(RetryDecision.pauseMillis(9, 1)).isEqualTo(30_000);
-        assertThat(RetryDecision.pauseMillis(Integer.MAX_VALUE, 0)).isEqualTo(15_000);
+        assertThat(RetryDecision.BACKOFF.withEqualJitter(1, 0)).isEqualTo(100);
+        assertThat(RetryDecision.BACKOFF.withEqualJitter(1, 1)).isEqualTo(200);
+        assertThat(RetryDecision.BACKOFF.withEqualJitter(4, 0)).isEqualTo(800);
+        assertThat(RetryDecision.BACKOFF.withEqualJitter(9, 1)).isEqualTo(30_000);
+        assertThat(RetryDecision.BACKOFF.withEqualJitter(Integer.MAX_VALUE, 0)).isEqualTo(15_000);
     }
 
     private static RetryDecision decide(SendOutcome.Failed outcome, RetryDecision.Attempt attempt, StreamSink sink) {

@@ -45,6 +45,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -99,7 +100,7 @@ class AdminServerTest {
         Gauge.build("tepui_test", "A gauge.").register(registry).set(1);
         AdminServer.Identity identity = new AdminServer.Identity("default-a-0", "127.0.0.1", "a", "default", "0.1.0");
         Membership membership = new Membership(parts);
-        NodeStatus status = new NodeStatus(identity, membership::poolId, () -> readiness, () -> replicas);
+        StatusReport status = new StatusReport(identity, membership::poolId, () -> readiness, () -> replicas);
         addSections(status, placement);
         ServiceReadiness service = new ServiceReadiness(time::nowMillis);
         AdminRoutes routes = new AdminRoutes();
@@ -115,7 +116,7 @@ class AdminServerTest {
         port = server.start("127.0.0.1", 0, null).toCompletableFuture().join().getFirst();
     }
 
-    private void addSections(NodeStatus status, Placement placement) {
+    private void addSections(StatusReport status, Placement placement) {
         status.add(StatusSections.poolVersion(
                 () -> new VersionState(1, 2, List.of("default-b-0.default-members.shop.svc"))));
         status.add(StatusSections.disk(() -> new Disk(10_737_418_240L, 8_000_000_000L, false, false)));
@@ -380,6 +381,12 @@ class AdminServerTest {
         HttpResponse<String> put = call("PUT", "/v1/quotas", golden("quotas.json"));
         assertThat(new JsonObject(put.body())).isEqualTo(new JsonObject(golden("quotas.json")));
         assertThat(tables.current().quotas()).isEqualTo(new Quotas(0, 1000, 20_000, 5000));
+        for (Object units : Arrays.asList(null, 1.5, -1, "1")) {
+            String body = new JsonObject(golden("quotas.json"))
+                    .put("tableReads", units)
+                    .encode();
+            assertThat(call("PUT", "/v1/quotas", body).statusCode()).as(body).isEqualTo(400);
+        }
     }
 
     @Test

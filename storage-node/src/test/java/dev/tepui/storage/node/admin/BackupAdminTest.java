@@ -3,6 +3,7 @@ package dev.tepui.storage.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.admin.Bodies;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RestoreSource;
@@ -108,8 +109,8 @@ class BackupAdminTest {
     }
 
     private CompletionStage<AdminResponse> post() throws IOException {
-        JsonObject body = new JsonObject(read("post-backup.json")).put("tableName", "sales");
-        return admin.post(BackupsJson.postBackup(body), null);
+        JsonObject body = new JsonObject(read("post-backup.json"));
+        return admin.post(new Bodies.BackupRequest("sales", body.getString("name"), body.getString("resource")), null);
     }
 
     private AdminResponse putRestored() throws IOException {
@@ -175,10 +176,10 @@ class BackupAdminTest {
 
     @Test
     void shouldReadTheRestoreSource() {
-        assertThat(BackupsJson.source(null)).isNull();
-        assertThat(BackupsJson.source(new JsonObject("{\"tableName\":\"a\",\"time\":1764000000.25}")))
+        assertThat(RestoreSourceJson.read(null)).isNull();
+        assertThat(RestoreSourceJson.read(new JsonObject("{\"tableName\":\"a\",\"time\":1764000000.25}")))
                 .isEqualTo(new RestoreSource(null, "a", null, 1_764_000_000_250L));
-        assertThat(BackupsJson.source(new JsonObject("{\"importArn\":\"a\"}")))
+        assertThat(RestoreSourceJson.read(new JsonObject("{\"importArn\":\"a\"}")))
                 .isEqualTo(new RestoreSource(null, null, "a", 0));
         for (String wrong : List.of(
                 "{}",
@@ -186,7 +187,7 @@ class BackupAdminTest {
                 "{\"backupArn\":\"a\",\"time\":1}",
                 "{\"tableName\":\"a\",\"time\":\"now\"}",
                 "{\"tableName\":7}")) {
-            assertThatThrownBy(() -> BackupsJson.source(new JsonObject(wrong)))
+            assertThatThrownBy(() -> RestoreSourceJson.read(new JsonObject(wrong)))
                     .as(wrong)
                     .isInstanceOf(IllegalArgumentException.class);
         }

@@ -7,8 +7,8 @@ import java.util.List;
 final class EncryptionExample {
     private EncryptionExample() {}
 
-    static EncryptionJson.State state() {
-        return new EncryptionJson.State(
+    static EncryptionState state() {
+        return new EncryptionState(
                 new KeyRing.State("key-2 (bb2af133c37769a7)", List.of("key-1"), "key-3 has 5 bytes"), 40);
     }
 }

@@ -2,6 +2,7 @@ package dev.tepui.storage.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.Bodies;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
@@ -80,9 +81,8 @@ class FenceAdminTest {
     @Test
     void shouldConfirmAnAttemptUntilItsRetryHasBegun() {
         await(pool.declare(ORDERS, "uid"));
-        JsonObject first = new JsonObject()
-                .put("tableName", "orders")
-                .put("fence", Fence.of("a request", 1).text());
+        Bodies.FenceCheck first =
+                new Bodies.FenceCheck("orders", Fence.of("a request", 1).text());
 
         assertThat(json(admin.check(first)).getString("id"))
                 .isEqualTo(pool.current().get("orders").id());

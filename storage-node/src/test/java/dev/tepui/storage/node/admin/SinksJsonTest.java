@@ -3,21 +3,18 @@ package dev.tepui.storage.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.TableState;
 import dev.tepui.storage.background.delivery.BackfillProgress;
 import dev.tepui.storage.background.delivery.Backlog;
-import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.TableCodec;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
-import dev.tepui.storage.pool.catalogue.RestorableTimes;
 import dev.tepui.storage.simulation.MemoryTables;
-import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.buffer.Buffer;
@@ -27,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,31 +43,17 @@ class SinksJsonTest {
         Table table = ((Reply.TableIs) reply).table();
         List<TableSink> sinks = table.consumers().sinks().all();
 
-        JsonText out = new JsonText();
-        new TableStates.State(
-                        table,
-                        "arn:aws:dynamodb:us-east-1:000000000000:table/orders",
-                        new ReadReply.StatisticsAre(3, 4096),
-                        List.of(),
-                        TableExpiry.NONE,
-                        List.of(
-                                new SinkState(sinks.get(0), Backlog.NONE.ageSeconds(1_000_000), null),
-                                new SinkState(
-                                        sinks.get(1),
-                                        new Backlog(10_000, null).ageSeconds(100_999),
-                                        "HTTP 503: overloaded")),
-                        new TableBackups(
-                                RestorableTimes.NONE,
-                                null,
-                                null,
-                                new RestoreState(new Catalogue(0, new TreeMap<>()), table)),
-                        null,
-                        PolicyStatus.of(table, null, PoolVersion.NEWEST),
-                        List.of())
-                .write(out);
+        List<TableState.Sink> states = List.of(
+                SinkStates.describe(sinks.get(0), Backlog.NONE.ageSeconds(1_000_000), null, null),
+                SinkStates.describe(
+                        sinks.get(1), new Backlog(10_000, null).ageSeconds(100_999), "HTTP 503: overloaded", null));
 
-        assertThat(new JsonObject(Buffer.buffer(out.toBytes())))
-                .isEqualTo(new JsonObject(golden("table-state-with-sinks.json")).put("id", "id-1"));
+        assertThat(json(states))
+                .isEqualTo(new JsonObject(golden("table-state-with-sinks.json")).getJsonArray("streamSinks"));
+    }
+
+    private static JsonArray json(List<TableState.Sink> states) {
+        return Buffer.buffer(AdminCodec.write(states)).toJsonArray();
     }
 
     @Test
@@ -122,19 +104,15 @@ class SinksJsonTest {
         states.forEach(state -> definitions.add(((JsonObject) state).getJsonObject("definition")));
         BinaryWriter stored = new BinaryWriter(64);
         TableCodec.putSinks(stored, SinksJson.read(definitions));
-        List<SinkState> read = TableCodec.getSinks(new BinaryReader(stored.toByteArray())).stream()
-                .map(sink -> new SinkState(
+        List<TableState.Sink> read = TableCodec.getSinks(new BinaryReader(stored.toByteArray())).stream()
+                .map(sink -> SinkStates.describe(
                         new TableSink(sink, 1, TableSink.Status.ACTIVE),
                         0,
                         null,
                         sink.start() == StreamSink.Start.SNAPSHOT ? new BackfillProgress(37.5, 100, true, true) : null))
                 .toList();
 
-        JsonText out = new JsonText().beginObject();
-        SinksJson.write(out, read);
-
-        assertThat(new JsonObject(Buffer.buffer(out.endObject().toBytes())).getJsonArray("streamSinks"))
-                .isEqualTo(states);
+        assertThat(json(read)).isEqualTo(states);
     }
 
     /** Such a sink is allowed during a rolling upgrade, and keeps its bytes. */

@@ -34,9 +34,7 @@ import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.RealTime;
-import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -144,9 +142,8 @@ class TableStatesTest {
                 without.history(),
                 consumers,
                 TimeToLive.NONE);
-        JsonText out = new JsonText();
-        states.of(List.of(table)).toCompletableFuture().join().get(0).write(out);
-        return new JsonObject(new String(out.toBytes(), StandardCharsets.UTF_8));
+        return AdminRecordsTest.json(
+                states.of(table, null).toCompletableFuture().join());
     }
 
     private static TableIndex index(String name, int number, TableIndex.Status status) {

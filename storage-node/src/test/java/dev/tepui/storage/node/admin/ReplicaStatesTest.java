@@ -2,18 +2,18 @@ package dev.tepui.storage.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.storage.background.delivery.Backlog;
 import dev.tepui.storage.model.table.TableReplica;
-import dev.tepui.storage.wire.json.JsonText;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ReplicaStateTest {
+class ReplicaStatesTest {
     /** The operator reads the same file. */
     private static final Path GOLDEN = Path.of("src/test/resources/golden/admin/replicas.json");
 
@@ -22,17 +22,12 @@ class ReplicaStateTest {
         TableReplica active = new TableReplica("eu-west-1", "id", true, TableReplica.Status.ACTIVE, null);
         TableReplica failed = new TableReplica(
                 "ap-south-1", null, false, TableReplica.Status.CREATION_FAILED, "The table there has another key");
-        JsonText out = new JsonText().beginObject();
-        ReplicaState.write(
-                out,
-                List.of(
-                        new ReplicaState(
-                                active,
-                                new Backlog(1_764_000_000_125L, "eu-west-1 does not respond"),
-                                1_763_999_000_500L),
-                        new ReplicaState(failed, Backlog.NONE, 0)));
+        List<TableState.Replica> replicas = List.of(
+                ReplicaStates.describe(
+                        active, new Backlog(1_764_000_000_125L, "eu-west-1 does not respond"), 1_763_999_000_500L),
+                ReplicaStates.describe(failed, Backlog.NONE, 0));
 
-        assertThat(new JsonObject(Buffer.buffer(out.endObject().toBytes())))
+        assertThat(AdminRecordsTest.json(Map.of("Replicas", replicas)))
                 .isEqualTo(new JsonObject(Files.readString(GOLDEN)));
     }
 }

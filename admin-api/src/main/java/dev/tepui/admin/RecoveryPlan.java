@@ -1,6 +1,5 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -11,5 +10,4 @@ import java.util.SortedMap;
  * @param survivors for each group without quorum, the host whose replica continues
  * @param placement the newest {@link QuorumState#placement}
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record RecoveryPlan(long epoch, List<String> members, SortedMap<Integer, String> survivors, String placement) {}

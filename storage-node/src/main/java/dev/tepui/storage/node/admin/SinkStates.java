@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.TableState;
 import dev.tepui.storage.background.delivery.BackfillProgress;
 import dev.tepui.storage.background.delivery.Backlog;
 import dev.tepui.storage.model.table.StreamSink;
@@ -11,21 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
 
-/**
- * A stream sink of a table with its delivery progress.
- *
- * @param oldestSeconds the age of the oldest undelivered change; 0 if there is none
- * @param lastFailure the reason why delivery fails; null if no failure is known
- * @param snapshot the progress of the initial snapshot; null if the sink has none
- */
-record SinkState(TableSink sink, long oldestSeconds, String lastFailure, BackfillProgress snapshot) {
-    /** The state of a sink without an initial snapshot. */
-    SinkState(TableSink sink, long oldestSeconds, String lastFailure) {
-        this(sink, oldestSeconds, lastFailure, null);
-    }
+/** Builds the state of a stream sink for the admin API. */
+final class SinkStates {
+    private SinkStates() {}
 
     /** Queries all groups; the stage never fails. Non-blocking. */
-    static CompletionStage<SinkState> of(
+    static CompletionStage<TableState.Sink> of(
             Groups groups, Table table, TableSink sink, ToLongFunction<Backlog> ageSeconds) {
         String capture = ConsumerPropagationStep.captureOf(sink);
         CompletionStage<BackfillProgress> snapshot = sink.start() == StreamSink.Start.SNAPSHOT
@@ -34,7 +26,18 @@ record SinkState(TableSink sink, long oldestSeconds, String lastFailure, Backfil
         return Backlog.of(groups, table.number(), capture)
                 .thenCombine(
                         snapshot,
-                        (backlog, items) ->
-                                new SinkState(sink, ageSeconds.applyAsLong(backlog), backlog.failure(), items));
+                        (backlog, items) -> describe(sink, ageSeconds.applyAsLong(backlog), backlog.failure(), items));
+    }
+
+    /** {@code failure} and {@code snapshot} may be null. */
+    static TableState.Sink describe(TableSink sink, long oldestSeconds, String failure, BackfillProgress snapshot) {
+        return new TableState.Sink(
+                AdminJson.tree(out -> SinksJson.write(out, sink.sink())),
+                sink.status().name(),
+                oldestSeconds,
+                failure,
+                snapshot == null || !snapshot.isKnown()
+                        ? null
+                        : new TableState.Snapshot(!snapshot.isPending(), snapshot.percent()));
     }
 }

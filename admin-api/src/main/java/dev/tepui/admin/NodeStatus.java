@@ -1,6 +1,8 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -25,8 +27,8 @@ import java.util.List;
  * @param restrictions where users may use the node's credentials; null if its release does not report it
  * @param ready whether the node can serve requests: it is bootstrapped, and every local group has a known leader and is
  *     caught up
+ * @param notReady the reasons why the node is not ready; null if it is ready
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeStatus(
         String node,
         String zone,
@@ -49,7 +51,8 @@ public record NodeStatus(
         List<Region> regions,
         QuorumState quorum,
         List<Group> groups,
-        Restrictions restrictions) {
+        Restrictions restrictions,
+        List<String> notReady) {
 
     /** Number of the group that holds the catalogue of tables. */
     public static final int CATALOGUE_GROUP = -1;
@@ -65,17 +68,17 @@ public record NodeStatus(
      *
      * @param locations each ends with a slash
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Restrictions(List<String> migrationSources, List<String> locations) {}
 
     /**
      * The node's view of the pool's format version.
      *
      * @param current the version in effect
+     * @param known the newest version that the node's release supports
      * @param keptBackBy the hosts of the members that prevent it from rising; reported by the catalogue's leader
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record PoolVersion(int current, List<String> keptBackBy) {
+    public record PoolVersion(
+            int current, int known, @JsonInclude(NON_EMPTY) List<String> keptBackBy) {
         public PoolVersion {
             keptBackBy = keptBackBy == null ? List.of() : List.copyOf(keptBackBy);
         }
@@ -86,7 +89,6 @@ public record NodeStatus(
      *
      * @param low whether it is almost full
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Disk(long totalBytes, long freeBytes, boolean low) {}
 
     /**
@@ -101,7 +103,6 @@ public record NodeStatus(
      * @param diskShare the utilization of its data volume, 0 to 1
      * @param refused the number of requests that it rejected because of overload
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Load(
             double processors,
             double processorShare,
@@ -113,7 +114,6 @@ public record NodeStatus(
             long refused) {}
 
     /** The provisioned units of all tables and global secondary indexes, excluding on-demand ones. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Provisioned(long readUnits, long writeUnits) {}
 
     /**
@@ -124,8 +124,8 @@ public record NodeStatus(
      * @param removable the names of the keys that the node no longer needs
      * @param problem the reason why it cannot use the current keys; null if it can
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Encryption(String key, int percent, List<String> removable, String problem) {
+    public record Encryption(
+            String key, int percent, @JsonInclude(NON_EMPTY) List<String> removable, String problem) {
         public Encryption {
             removable = removable == null ? List.of() : List.copyOf(removable);
         }
@@ -140,7 +140,6 @@ public record NodeStatus(
      * @param missingKey an encryption key that some backups need and the node lacks; null if none is missing
      * @param recovery null unless the pool holds tables back or has not yet determined whether it must
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record ObjectStore(boolean configured, String failure, Rpo rpo, String missingKey, RecoveryState recovery) {}
 
     /**
@@ -149,7 +148,6 @@ public record NodeStatus(
      * @param seconds null if no table has a recovery point
      * @param unprotectedTables tables with point-in-time recovery that could not be restored at all
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Rpo(Long seconds, List<String> unprotectedTables) {}
 
     /**
@@ -157,21 +155,27 @@ public record NodeStatus(
      *
      * @param api the certificate that applications see; null without TLS
      * @param members the certificate that other members and the operator see; null without TLS
+     * @param operator the CAs with which the node verifies the operator; null if there are none
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Tls(Certificate api, Certificate members) {}
+    public record Tls(Certificate api, Certificate members, Certificate operator) {}
 
     /**
      * A certificate in use.
      *
      * @param certificate the SHA-256 of the certificate file, in hexadecimal
+     * @param expiresAt the end of the certificate's validity, in seconds since 1970
      * @param ca the SHA-256 of the file with the trusted certificates
      * @param plain whether plaintext connections are also accepted: Open or Closed; null for the API
      * @param plainTo the members that this one could reach only in plaintext
      * @param failure the reason why newer files cannot be used; null if they can
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Certificate(String certificate, String ca, String plain, List<String> plainTo, String failure) {
+    public record Certificate(
+            String certificate,
+            Long expiresAt,
+            String ca,
+            String plain,
+            @JsonInclude(NON_EMPTY) List<String> plainTo,
+            String failure) {
         public Certificate {
             plainTo = plainTo == null ? List.of() : List.copyOf(plainTo);
         }
@@ -181,10 +185,10 @@ public record NodeStatus(
      * A node's client authentication state.
      *
      * @param authentication None, Observe or Required
+     * @param sessionKeys the numbers of the keys that the node accepts in session tokens
      * @param refusals the latest denials of the last hour, including requests that would have been denied
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Access(String authentication, List<Rejection> refusals) {
+    public record Access(String authentication, List<Long> sessionKeys, List<Rejection> refusals) {
         public Access {
             refusals = refusals == null ? List.of() : List.copyOf(refusals);
         }
@@ -197,9 +201,16 @@ public record NodeStatus(
      * @param accessKeyId null if the request had none
      * @param address null if it is unknown
      * @param reason the error type
+     * @param lastAt in seconds since 1970
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Rejection(String principal, String accessKeyId, String address, String reason) {}
+    public record Rejection(
+            String principal,
+            String accessKeyId,
+            String address,
+            String operation,
+            String reason,
+            long times,
+            long lastAt) {}
 
     /**
      * A node's view of the pool in another region.
@@ -209,7 +220,6 @@ public record NodeStatus(
      * @param clockAheadMillis how far its clocks are ahead of this pool's; null if unknown
      * @param failure the reason why it is unreachable; null if it is reachable
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Region(
             String region, boolean reachable, Double lastContactAt, Long clockAheadMillis, String failure) {}
 
@@ -221,13 +231,16 @@ public record NodeStatus(
      * @param cells the number of cells that should hold groups
      * @param left the number of groups that have to move or are moving; null if not reported
      * @param groups the groups' locations, by group number
+     * @param split the planned split; null if there is none
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Placement(long version, String members, int cells, Integer left, List<Place> groups) {
+    public record Placement(long version, String members, int cells, Integer left, List<Place> groups, Split split) {
         public Placement {
             groups = groups == null ? List.of() : List.copyOf(groups);
         }
     }
+
+    /** A split of a group, whose child begins at {@code firstHash}. */
+    public record Split(int group, int firstHash) {}
 
     /**
      * The location of a group.
@@ -235,8 +248,7 @@ public record NodeStatus(
      * @param cell the cell that holds it, or the target of its move
      * @param from the source cell of its move; null if it is not moving
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Place(int cell, Integer from) {
+    public record Place(int cell, Integer from, int firstHash, int lastHash) {
         public boolean isMoving() {
             return from != null;
         }
@@ -248,7 +260,6 @@ public record NodeStatus(
      * @param role LEADER, FOLLOWER, LEARNER, CANDIDATE or ERROR; a string, because a newer node may have more roles
      * @param leader the host:port of the leader known to this replica, or null
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Group(
             int group,
             String role,

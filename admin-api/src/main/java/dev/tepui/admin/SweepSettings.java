@@ -1,6 +1,4 @@
-package dev.tepui.operator.nodeclient;
-
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+package dev.tepui.admin;
 
 /**
  * A pool's settings for deleting expired items.
@@ -8,5 +6,4 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  * @param sweepRate the maximum number of items per second that all members together delete
  * @param paused whether deletion is paused
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record SweepSettings(int sweepRate, boolean paused) {}

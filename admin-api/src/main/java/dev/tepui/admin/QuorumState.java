@@ -1,6 +1,5 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +12,6 @@ import java.util.Optional;
  * @param stalled the replicas that have had no leader for much longer than an election takes
  * @param plan the unfinished forced recovery that it takes part in, or null
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record QuorumState(
         long epoch, String placement, List<Integer> replicas, List<StalledReplica> stalled, RecoveryPlan plan) {
     /**
@@ -21,7 +19,6 @@ public record QuorumState(
      *
      * @param completeUntilMillis it has all writes that were acknowledged before about this time; 0 if unknown
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record StalledReplica(int group, long lastTerm, long lastIndex, long completeUntilMillis) {}
 
     /** Empty unless the member's replica of the group is stalled. */

@@ -1,6 +1,4 @@
-package dev.tepui.operator.nodeclient;
-
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+package dev.tepui.admin;
 
 /**
  * A backup in the catalogue of a pool, as the admin API reports it.
@@ -16,7 +14,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  * @param resource the UID of the Backup resource that requested it; null if there is none
  * @param failure the reason why it is stalled; null if no problem is known
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record BackupState(
         String id,
         String arn,

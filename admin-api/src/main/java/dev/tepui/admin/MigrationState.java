@@ -1,8 +1,9 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.tepui.crd.v1alpha1.Migration;
-import dev.tepui.crd.v1alpha1.MigrationProblem;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
  * The live migration of a table, as its pool reports it. Times are in seconds since 1970. A reference is null if the
@@ -12,10 +13,9 @@ import dev.tepui.crd.v1alpha1.MigrationProblem;
  * @param removed whether it was removed. Before the cutover, that pauses it and is reported as a problem
  * @param writable whether the table accepts the writes of clients
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record MigrationState(
-        Migration definition,
-        boolean removed,
+        ObjectNode definition,
+        @JsonInclude(NON_DEFAULT) boolean removed,
         String phase,
         boolean writable,
         String message,
@@ -30,14 +30,16 @@ public record MigrationState(
         boolean sourceStillWritten,
         Long cutoverTime,
         Verification lastVerification,
-        MigrationProblem problem) {
+        Problem problem) {
+
+    /** What keeps the migration from proceeding, with a reason in CamelCase. */
+    public record Problem(String reason, String message) {}
 
     /**
      * A completed comparison with the source.
      *
      * @param token the token that requested it; null if there was none
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Verification(
             String token, long completionTime, long itemsCompared, long differences, long repaired) {}
 

@@ -1,6 +1,4 @@
-package dev.tepui.operator.nodeclient;
-
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+package dev.tepui.admin;
 
 /**
  * A pool's throughput quotas in capacity units per second, which apply regardless of table settings. 0 means no quota.
@@ -10,5 +8,4 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  * @param poolReads the read quota of all tables together
  * @param poolWrites the write quota of all tables together
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record Quotas(long tableReads, long tableWrites, long poolReads, long poolWrites) {}

@@ -1,7 +1,6 @@
 package dev.tepui.storage.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
@@ -11,7 +10,6 @@ import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
-import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.buffer.Buffer;
@@ -19,14 +17,14 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the pool quotas that the operator sets. The operator reads and writes the same golden file. */
-class LimitsJsonTest {
+class QuotaStatusTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/admin");
 
     private final MachineGroups groups = new MachineGroups(2);
@@ -46,9 +44,9 @@ class LimitsJsonTest {
     }
 
     private JsonObject shown() {
-        JsonText out = new JsonText().beginObject();
-        LimitsJson.write(out, groups.catalogue());
-        return new JsonObject(Buffer.buffer(out.endObject().toBytes()));
+        Map<String, Object> status = new HashMap<>();
+        StatusSections.settings(groups::catalogue).addTo(status);
+        return AdminRecordsTest.json(status);
     }
 
     @Test
@@ -56,10 +54,10 @@ class LimitsJsonTest {
         groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.SPLITS.since()));
         assertThat(groups.catalogue().quotas()).isEqualTo(Quotas.UNLIMITED);
 
-        Quotas quotas = LimitsJson.quotas(golden("quotas.json"));
+        Quotas quotas = new Quotas(0, 1000, 20_000, 5000);
         assertThat(set(quotas)).isEqualTo(new Reply.Done());
 
-        assertThat(groups.catalogue().quotas()).isEqualTo(new Quotas(0, 1000, 20_000, 5000));
+        assertThat(groups.catalogue().quotas()).isEqualTo(quotas);
         assertThat(shown().getJsonObject("quotas"))
                 .isEqualTo(golden("quotas.json").toJsonObject());
         long version = groups.catalogue().version();
@@ -86,21 +84,8 @@ class LimitsJsonTest {
 
     @Test
     void shouldOmitQuotasWhileMembersRunAnOlderRelease() {
-        assertThat(shown()).isEqualTo(new JsonObject());
+        assertThat(shown().fieldNames()).doesNotContain("quotas", "provisioned");
         assertThat(set(new Quotas(1, 1, 1, 1))).isInstanceOf(Reply.Rejected.class);
         assertThat(groups.catalogue().quotas()).isEqualTo(Quotas.UNLIMITED);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{}",
-                "{'tableReads':1.5,'tableWrites':0,'poolReads':0,'poolWrites':0}",
-                "{'tableReads':-1,'tableWrites':0,'poolReads':0,'poolWrites':0}",
-                "{'tableReads':'1','tableWrites':0,'poolReads':0,'poolWrites':0}"
-            })
-    void shouldRejectInvalidQuotas(String body) {
-        assertThatThrownBy(() -> LimitsJson.quotas(Buffer.buffer(body.replace('\'', '"'))))
-                .isInstanceOf(IllegalArgumentException.class);
     }
 }

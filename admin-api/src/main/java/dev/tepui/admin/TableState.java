@@ -1,10 +1,12 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.CUSTOM;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tepui.crd.v1alpha1.Autoscaling;
-import dev.tepui.crd.v1alpha1.SinkSnapshotStatus;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  * @param streamSinks the stream sinks, excluding those being removed; never null
  * @param autoscaling the autoscaling settings that the resource declares, with indexes by name; null if the pool's
  *     release does not report them
- * @param scaledUnits all autoscaled capacity settings, regardless of their origin; never null
+ * @param scaledUnits all autoscaled capacity settings, regardless of their origin; null if {@code autoscaling} is
  * @param continuousBackups the state of point-in-time recovery; null if the pool's release does not report it
  * @param restore the progress of a restore or import; null if none is in progress
  * @param restoreInPlace never null
@@ -32,7 +34,6 @@ import java.util.stream.Stream;
  * @param migration the live migration; null if there is none
  * @param replicas the existing and planned replicas in other regions; never null
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record TableState(
         String name,
         String id,
@@ -45,18 +46,21 @@ public record TableState(
         long sizeBytes,
         String latestStreamArn,
         String latestStreamLabel,
-        List<IndexState> globalSecondaryIndexes,
-        List<IndexState> vectorIndexes,
+        @JsonInclude(NON_EMPTY) List<IndexState> globalSecondaryIndexes,
+        @JsonInclude(NON_EMPTY) List<IndexState> vectorIndexes,
         TimeToLive timeToLive,
-        List<Sink> streamSinks,
-        Autoscaling autoscaling,
+        @JsonInclude(NON_EMPTY) List<Sink> streamSinks,
+        ObjectNode autoscaling,
         List<ScaledUnits> scaledUnits,
         ContinuousBackups continuousBackups,
         Restore restore,
+
+        @JsonInclude(value = CUSTOM, valueFilter = InPlaceRestoreState.class)
         InPlaceRestoreState restoreInPlace,
+
         Policies policies,
         MigrationState migration,
-        @JsonProperty("Replicas") List<Replica> replicas) {
+        @JsonProperty("Replicas") @JsonInclude(NON_EMPTY) List<Replica> replicas) {
 
     /**
      * A replica of the table in another region.
@@ -68,7 +72,6 @@ public record TableState(
      * @param lastEqualAt the time before which all writes are known to be replicated, in seconds since 1970; null
      *     before the first anti-entropy run
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Replica(
             @JsonProperty("RegionName") String region,
             @JsonProperty("ReplicaStatus") String status,
@@ -86,7 +89,6 @@ public record TableState(
      * @param refusal the reason why the declared policies are not in effect; null if they are
      * @param warnings possibly unintended effects of the policies; never null
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Policies(String refusal, List<String> warnings) {
         public Policies {
             warnings = warnings == null ? List.of() : List.copyOf(warnings);
@@ -99,7 +101,6 @@ public record TableState(
      * @param index a global secondary index; null for the table itself
      * @param units READ or WRITE
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record ScaledUnits(String index, String units) {}
 
     /**
@@ -109,7 +110,6 @@ public record TableState(
      * @param latest the latest recovery point
      * @param failure the reason why no new recovery points are created; null if no problem is known
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record ContinuousBackups(
             boolean enabled, Integer recoveryPeriodInDays, Double earliest, Double latest, String failure) {}
 
@@ -122,7 +122,6 @@ public record TableState(
      * @param percent the progress in percent
      * @param failure the reason why it is stalled; null if no problem is known
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Restore(
             String sourceTableArn, String sourceBackupArn, Double time, Integer percent, String failure) {}
 
@@ -135,7 +134,6 @@ public record TableState(
      * @param lagSeconds the time since the next item to delete expired
      * @param lastSweepAt the time of the last deletion, in seconds since 1970; null if there has been none
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record TimeToLive(
             String status, String attributeName, long deletedItems, long lagSeconds, Long lastSweepAt) {}
 
@@ -148,9 +146,8 @@ public record TableState(
      * @param lastFailure the reason why delivery fails; null if no problem is known
      * @param snapshot the progress of the initial snapshot; null if the sink has none
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Sink(
-            ObjectNode definition, String status, long oldestSeconds, String lastFailure, SinkSnapshotStatus snapshot) {
+            ObjectNode definition, String status, long oldestSeconds, String lastFailure, Snapshot snapshot) {
         public String name() {
             return definition.path("name").asText();
         }
@@ -160,6 +157,9 @@ public record TableState(
         }
     }
 
+    /** The progress of a sink's initial snapshot. */
+    public record Snapshot(boolean completed, int percent) {}
+
     public static final String ACTIVE = "ACTIVE";
     public static final String DELETING = "DELETING";
 
@@ -167,7 +167,6 @@ public record TableState(
         globalSecondaryIndexes = globalSecondaryIndexes == null ? List.of() : List.copyOf(globalSecondaryIndexes);
         vectorIndexes = vectorIndexes == null ? List.of() : List.copyOf(vectorIndexes);
         streamSinks = streamSinks == null ? List.of() : List.copyOf(streamSinks);
-        scaledUnits = scaledUnits == null ? List.of() : List.copyOf(scaledUnits);
         replicas = replicas == null ? List.of() : List.copyOf(replicas);
         restoreInPlace = restoreInPlace == null ? InPlaceRestoreState.NONE : restoreInPlace;
     }
@@ -203,14 +202,13 @@ public record TableState(
      * @param waitsForMemory whether the backfill is paused because members are almost out of memory for vectors
      * @param oldestSeconds the age of the oldest change that has not reached the index
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record IndexState(
             String name,
             String status,
             boolean backfilling,
             Integer backfillPercent,
-            boolean waitsForMemory,
-            long oldestSeconds,
+            @JsonInclude(NON_DEFAULT) boolean waitsForMemory,
+            @JsonInclude(NON_DEFAULT) long oldestSeconds,
             long itemCount,
             long sizeBytes,
             String arn) {

@@ -1,4 +1,4 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
 /**
  * The member list that the operator sends to a pool.

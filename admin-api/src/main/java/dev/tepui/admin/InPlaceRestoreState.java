@@ -1,6 +1,5 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
@@ -9,11 +8,15 @@ import java.util.List;
  * @param staged the restore that has not reached its switch yet; null if there is none
  * @param last the restore that made the table's current generation; null if there is none
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record InPlaceRestoreState(Staged staged, Last last) {
 
     /** Of a table that has had none. */
-    public static final InPlaceRestoreState NONE = new InPlaceRestoreState(null, null);
+    public static final InPlaceRestoreState NONE = new InPlaceRestoreState();
+
+    /** Creates the state that is omitted from the JSON of a table. */
+    public InPlaceRestoreState() {
+        this(null, null);
+    }
 
     /**
      * A restore before its switch.
@@ -23,7 +26,6 @@ public record InPlaceRestoreState(Staged staged, Last last) {
      * @param indexing whether secondary indexes are still being built
      * @param awaitedRegions the regions that have not exchanged all restored items with this one yet
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Staged(
             String requestedFor, TableState.Restore restore, boolean indexing, List<String> awaitedRegions) {}
 
@@ -36,7 +38,6 @@ public record InPlaceRestoreState(Staged staged, Last last) {
      * @param replacedBackupArn that backup; null if it does not exist
      * @param switchedAt epoch seconds
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Last(
             String requestedFor,
             String replaces,

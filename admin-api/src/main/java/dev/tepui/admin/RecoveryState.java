@@ -1,22 +1,18 @@
-package dev.tepui.operator.nodeclient;
+package dev.tepui.admin;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tepui.crd.v1alpha1.PoolPeer;
-import dev.tepui.crd.v1alpha1.StoragePool;
 import java.util.List;
 
 /**
- * What a pool reports about its predecessors in the object store. No list is null.
+ * What a pool reports about its predecessors in the object store.
  *
  * @param searched whether the pool knows its predecessors
  * @param problem why it cannot read their objects; null if it can
  * @param heldNames the first few of the {@code heldCount} tables that it holds back
  * @param predecessors their IDs, until the pool has taken over the backups of all of them
  * @param lostPools the IDs that have been declared dead
- * @param tables the held tables that were asked for; empty in a member's status
+ * @param tables the held tables that were asked for; null in a member's status
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record RecoveryState(
         boolean searched,
         String problem,
@@ -30,7 +26,6 @@ public record RecoveryState(
         heldNames = heldNames == null ? List.of() : List.copyOf(heldNames);
         predecessors = predecessors == null ? List.of() : List.copyOf(predecessors);
         lostPools = lostPools == null ? List.of() : List.copyOf(lostPools);
-        tables = tables == null ? List.of() : List.copyOf(tables);
     }
 
     /**
@@ -42,14 +37,12 @@ public record RecoveryState(
      * @param time of that recovery point, epoch seconds
      * @param definition of the table at that recovery point
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record HeldTable(
-            String name, List<String> regions, String peer, String backupArn, Double time, ObjectNode definition) {
-        /** Whether a peer of the pool may have newer items than the archive. */
-        public boolean isGlobalIn(StoragePool pool) {
-            return PoolPeer.areWanted(pool)
-                    && PoolPeer.others(pool).stream().anyMatch(other -> regions.contains(other.region()));
-        }
+            String name, List<String> regions, String peer, String backupArn, Double time, ObjectNode definition) {}
+
+    /** The {@link #tables}, or none if they were not asked for. */
+    public List<HeldTable> heldTables() {
+        return tables == null ? List.of() : tables;
     }
 
     /** Whether the backups of all predecessors are available in the pool. */

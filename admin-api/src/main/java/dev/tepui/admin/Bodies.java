@@ -1,0 +1,48 @@
+package dev.tepui.admin;
+
+import java.util.List;
+
+/** The small request and response bodies. */
+public final class Bodies {
+    private Bodies() {}
+
+    /** The response to every request that has failed. */
+    public record Failure(String error, String message) {}
+
+    /** The request {@code POST /v1/form}. */
+    public record Bootstrap(String poolId) {}
+
+    /** The response to {@code POST /v1/fences}. */
+    public record FencingToken(long token) {}
+
+    /** The request {@code POST /v1/fences/check}; {@code fence} may be null. */
+    public record FenceCheck(String tableName, String fence) {}
+
+    /** The response to a {@link FenceCheck}, which is a subset of {@link TableState}. */
+    public record TableIdentity(String name, String id, String status, String resource) {}
+
+    /** The request {@code POST /v1/backups}; {@code resource} is the UID of the Backup resource. */
+    public record BackupRequest(String tableName, String name, String resource) {}
+
+    /** The request {@code PUT /v1/takeover}: all pools that are lost, and the tables that are not to be recovered. */
+    public record RecoveryDecision(List<String> lostPools, List<String> skip) {
+        public RecoveryDecision {
+            lostPools = lostPools == null ? List.of() : List.copyOf(lostPools);
+            skip = skip == null ? List.of() : List.copyOf(skip);
+        }
+    }
+
+    /** The response to {@code GET /v1/tables}. */
+    public record TableList(List<TableState> tables) {
+        public TableList {
+            tables = tables == null ? List.of() : List.copyOf(tables);
+        }
+    }
+
+    /** The response to {@code GET /v1/backups}. */
+    public record BackupList(List<BackupState> backups) {
+        public BackupList {
+            backups = backups == null ? List.of() : List.copyOf(backups);
+        }
+    }
+}
