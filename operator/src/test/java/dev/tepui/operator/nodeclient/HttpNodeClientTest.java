@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.tepui.admin.AdminCodec;
 import dev.tepui.admin.BackupState;
 import dev.tepui.admin.NodeStatus;
@@ -20,9 +18,6 @@ import dev.tepui.crd.v1alpha1.Autoscaling;
 import dev.tepui.crd.v1alpha1.StreamSink;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,10 +32,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,45 +47,27 @@ class HttpNodeClientTest {
     /** An address of the loopback network where nothing listens. */
     private static final String UNREACHABLE = "127.7.7.7";
 
-    private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
-    private final List<String> recipients = Collections.synchronizedList(new ArrayList<>());
     private final List<String> observed = Collections.synchronizedList(new ArrayList<>());
     private final NodeClient client = new HttpNodeClient(
             Duration.ofSeconds(2),
             Duration.ofSeconds(20),
             (method, resource, response, duration) -> observed.add(
                     method + " " + resource + " " + response.getClass().getSimpleName()));
-    private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
-    private HttpServer server;
-    private final Semaphore arrivals = new Semaphore(0);
-    private volatile CountDownLatch hanging = new CountDownLatch(0);
-    private volatile String token;
-    private volatile int status = 200;
-    private volatile String body = "{}";
+    private StubMember member;
 
     @BeforeEach
-    void startServer() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(HOST), 0), 0);
-        server.setExecutor(handlers);
-        server.createContext("/", this::respond);
-        server.createContext("/v1/fences", exchange -> {
-            byte[] issued = "{\"token\":7}".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, issued.length);
-            exchange.getResponseBody().write(issued);
-            exchange.close();
-        });
-        server.start();
+    void startMember() throws IOException {
+        member = new StubMember(HOST);
     }
 
     @AfterEach
-    void stopServer() {
-        server.stop(0);
-        handlers.shutdownNow();
+    void stopMember() {
+        member.close();
     }
 
     @Test
     void shouldReadTheStatusOfEveryMember() throws IOException {
-        body = golden("status.json");
+        member.respondWith(golden("status.json"));
 
         Map<String, NodeResponse<NodeStatus>> responses = client.statuses(pool(HOST, UNREACHABLE));
 
@@ -113,23 +87,24 @@ class HttpNodeClientTest {
         assertThat(node.groups().get(0).group()).isEqualTo(NodeStatus.CATALOGUE_GROUP);
         assertThat(node.groups().get(2).leader()).isNull();
         assertThat(responses.get(UNREACHABLE)).isInstanceOf(NodeResponse.Unreachable.class);
-        assertThat(requests).containsExactly("GET /v1/status Bearer secret ");
+        assertThat(member.requests()).containsExactly("GET /v1/status Bearer secret ");
         assertThat(observed).containsExactlyInAnyOrder("GET status Ok", "GET status Unreachable");
     }
 
     @Test
     void shouldRequestBootstrapFromAMember() throws IOException {
-        body = "";
+        member.respondWith("");
 
         NodeResponse<Void> response = client.bootstrap(pool(HOST), HOST, "0c3a9d7e-5b0f-4f0e-9a51-6f6f2b1d4a10");
 
         assertThat(response).isInstanceOf(NodeResponse.Ok.class);
-        assertThat(requests).containsExactly("POST /v1/form Bearer secret " + JSON.readTree(golden("form.json")));
+        assertThat(member.requests())
+                .containsExactly("POST /v1/form Bearer secret " + JSON.readTree(golden("form.json")));
     }
 
     @Test
     void shouldDeclareATable() throws IOException {
-        body = golden("table-state.json");
+        member.respondWith(golden("table-state.json"));
         ObjectNode put = (ObjectNode) JSON.readTree(golden("put-table.json"));
 
         NodeResponse<TableState> response = client.putTable(
@@ -143,7 +118,7 @@ class HttpNodeClientTest {
                         Optional.empty()));
 
         TableState state = ((NodeResponse.Ok<TableState>) response).value();
-        assertThat(token).isEqualTo("7");
+        assertThat(member.token()).isEqualTo("7");
         assertThat(state.isActive()).isTrue();
         assertThat(state.resource()).isEqualTo(put.get("resource").asText());
         assertThat(state.definition()).isEqualTo(put.get("definition"));
@@ -151,13 +126,14 @@ class HttpNodeClientTest {
         assertThat(state.itemCount()).isEqualTo(3);
         assertThat(state.timeToLive())
                 .isEqualTo(new TableState.TimeToLive("ENABLING", "expires", 41, 3, 1_763_999_990L));
-        assertThat(requests).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
+        assertThat(member.requests()).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
     }
 
     @Test
     void shouldReadTheReplicationProgressOfOtherRegions() throws IOException {
         ObjectNode state = (ObjectNode) JSON.readTree(golden("table-state.json"));
-        body = state.setAll((ObjectNode) JSON.readTree(golden("replicas.json"))).toString();
+        member.respondWith(state.setAll((ObjectNode) JSON.readTree(golden("replicas.json")))
+                .toString());
 
         assertThat(((NodeResponse.Ok<TableState>) client.table(pool(HOST), "orders"))
                         .value()
@@ -175,7 +151,7 @@ class HttpNodeClientTest {
 
     @Test
     void shouldDeclareATableWithSinks() throws IOException {
-        body = golden("table-state-with-sinks.json");
+        member.respondWith(golden("table-state-with-sinks.json"));
         ObjectNode put = (ObjectNode) JSON.readTree(golden("put-table-with-sinks.json"));
 
         NodeResponse<TableState> response = client.putTable(
@@ -195,12 +171,12 @@ class HttpNodeClientTest {
         assertThat(sinks.get(0).lastFailure()).isNull();
         assertThat(sinks.get(1).lastFailure()).isEqualTo("HTTP 503: overloaded");
         assertThat(sinks.get(1).oldestSeconds()).isEqualTo(90);
-        assertThat(requests).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
+        assertThat(member.requests()).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
     }
 
     @Test
     void shouldDeclareAutoscaling() throws IOException {
-        body = golden("table-state-with-autoscaling.json");
+        member.respondWith(golden("table-state-with-autoscaling.json"));
         ObjectNode put = (ObjectNode) JSON.readTree(golden("put-table-with-autoscaling.json"));
         Autoscaling bounds = JSON.treeToValue(put.get("autoscaling"), Autoscaling.class);
 
@@ -219,12 +195,12 @@ class HttpNodeClientTest {
         assertThat(state.scaledUnits())
                 .containsExactly(
                         new TableState.ScaledUnits(null, "WRITE"), new TableState.ScaledUnits("by-state", "READ"));
-        assertThat(requests).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
+        assertThat(member.requests()).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
     }
 
     @Test
     void shouldDeclareATableThatIsRestored() throws IOException {
-        body = golden("table-state-restored.json");
+        member.respondWith(golden("table-state-restored.json"));
         ObjectNode put = (ObjectNode) JSON.readTree(golden("put-table-restored.json"));
 
         NodeResponse<TableState> response = client.putTable(
@@ -242,13 +218,13 @@ class HttpNodeClientTest {
         assertThat(state.restore().sourceBackupArn())
                 .isEqualTo(put.at("/restoreFrom/backupArn").asText());
         assertThat(state.continuousBackups().enabled()).isTrue();
-        assertThat(requests).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
+        assertThat(member.requests()).containsExactly("PUT /v1/tables/orders Bearer secret " + put);
     }
 
     @Test
     void shouldCreateListAndDeleteBackups() throws IOException {
         JsonNode post = JSON.readTree(golden("post-backup.json"));
-        body = golden("backups.json");
+        member.respondWith(golden("backups.json"));
 
         BackupState backup = ((NodeResponse.Ok<List<BackupState>>) client.backups(pool(HOST)))
                 .value()
@@ -257,7 +233,8 @@ class HttpNodeClientTest {
         assertThat(backup.time()).isEqualTo(1_764_000_120);
         assertThat(backup.expiresAt()).isNull();
 
-        body = JSON.readTree(golden("backups-creating.json")).at("/backups/0").toString();
+        member.respondWith(
+                JSON.readTree(golden("backups-creating.json")).at("/backups/0").toString());
         BackupState made = ((NodeResponse.Ok<BackupState>) client.createBackup(
                         pool(HOST),
                         "orders",
@@ -267,7 +244,7 @@ class HttpNodeClientTest {
         assertThat(made.isAvailable()).isFalse();
         assertThat(made.failure()).isEqualTo("bucket backups: access denied");
         assertThat(client.deleteBackup(pool(HOST), made.id())).isInstanceOf(NodeResponse.Ok.class);
-        assertThat(requests)
+        assertThat(member.requests())
                 .containsExactly(
                         "GET /v1/backups Bearer secret ",
                         "POST /v1/backups Bearer secret " + post,
@@ -276,8 +253,8 @@ class HttpNodeClientTest {
 
     @Test
     void shouldReportAReasonSharedByAllMembersOnce() {
-        status = 503;
-        body = "{\"error\": \"Unavailable\", \"message\": \"Backups need an object store\"}";
+        member.respondWithStatus(503);
+        member.respondWith("{\"error\": \"Unavailable\", \"message\": \"Backups need an object store\"}");
 
         NodeResponse<BackupState> response = client.createBackup(pool(HOST, HOST), "orders", "before-sale", "uid");
 
@@ -290,7 +267,7 @@ class HttpNodeClientTest {
         ObjectNode put = (ObjectNode) JSON.readTree(golden("put-table-with-sinks.json"));
         TableSpec spec = new TableSpec();
         spec.setStreamSinks(List.of(JSON.treeToValue(put.get("streamSinks"), StreamSink[].class)));
-        body = golden("table-state-with-sinks.json");
+        member.respondWith(golden("table-state-with-sinks.json"));
 
         NodeResponse<TableState> response = client.table(pool(HOST), "orders");
 
@@ -303,7 +280,7 @@ class HttpNodeClientTest {
 
     @Test
     void shouldReadWhyPoliciesAreRejected() throws IOException {
-        body = golden("table-state-with-policies.json");
+        member.respondWith(golden("table-state-with-policies.json"));
 
         TableState state = ((NodeResponse.Ok<TableState>) client.table(pool(HOST), "orders")).value();
 
@@ -313,7 +290,7 @@ class HttpNodeClientTest {
 
     @Test
     void shouldReadTheProgressOfIndexes() throws IOException {
-        body = golden("table-state-with-indexes.json");
+        member.respondWith(golden("table-state-with-indexes.json"));
 
         TableState state = ((NodeResponse.Ok<TableState>) client.table(pool(HOST), "orders")).value();
 
@@ -326,7 +303,7 @@ class HttpNodeClientTest {
                         new IndexState("by-old", "DELETING", false, null, false, 0, 4, 200, arn + "by-old"));
         assertThat(state.vectorIndexes())
                 .containsExactly(new IndexState("by-text", "CREATING", true, 37, true, 0, 12, 36_912, arn + "by-text"));
-        body = golden("table-state.json");
+        member.respondWith(golden("table-state.json"));
         assertThat(((NodeResponse.Ok<TableState>) client.table(pool(HOST), "orders"))
                         .value()
                         .indexes())
@@ -335,28 +312,29 @@ class HttpNodeClientTest {
 
     @Test
     void shouldSendSweepSettings() throws IOException {
-        body = golden("time-to-live.json");
+        member.respondWith(golden("time-to-live.json"));
 
         NodeResponse<SweepSettings> response =
                 client.putSweepSettings(pool(UNREACHABLE, HOST), new SweepSettings(500, true));
 
         assertThat(response).isEqualTo(new NodeResponse.Ok<>(new SweepSettings(500, true)));
-        assertThat(requests)
+        assertThat(member.requests())
                 .containsExactly("PUT /v1/time-to-live Bearer secret " + JSON.readTree(golden("time-to-live.json")));
     }
 
     @Test
     void shouldSendQuotas() throws IOException {
-        body = golden("quotas.json");
+        member.respondWith(golden("quotas.json"));
         Quotas quotas = new Quotas(0, 1000, 20_000, 5000);
 
         assertThat(client.putQuotas(pool(HOST), quotas)).isEqualTo(new NodeResponse.Ok<>(quotas));
-        assertThat(requests).containsExactly("PUT /v1/quotas Bearer secret " + JSON.readTree(golden("quotas.json")));
+        assertThat(member.requests())
+                .containsExactly("PUT /v1/quotas Bearer secret " + JSON.readTree(golden("quotas.json")));
     }
 
     @Test
     void shouldListTables() throws IOException {
-        body = golden("tables.json");
+        member.respondWith(golden("tables.json"));
 
         NodeResponse<List<TableState>> response = client.tables(pool(HOST));
 
@@ -367,53 +345,52 @@ class HttpNodeClientTest {
 
     @Test
     void shouldDistinguishConflictsFromRejections() throws IOException {
-        body = golden("error.json");
+        member.respondWith(golden("error.json"));
 
-        status = 409;
+        member.respondWithStatus(409);
         assertThat(client.deleteTable(pool(HOST), "orders", "uid", false))
                 .isEqualTo(new NodeResponse.Conflict<>("Table already exists: orders"));
-        status = 400;
+        member.respondWithStatus(400);
         assertThat(client.table(pool(HOST), "orders"))
                 .isEqualTo(new NodeResponse.Invalid<>("Table already exists: orders"));
-        status = 404;
+        member.respondWithStatus(404);
         assertThat(client.table(pool(HOST), "orders")).isEqualTo(new NodeResponse.NotFound<>());
-        assertThat(requests.get(0)).startsWith("DELETE /v1/tables/orders?resource=uid ");
+        assertThat(member.requests().get(0)).startsWith("DELETE /v1/tables/orders?resource=uid ");
     }
 
     @Test
     void shouldAskToDiscardUnreplicatedWrites() {
-        status = 404;
+        member.respondWithStatus(404);
 
         client.deleteTable(pool(HOST), "orders", "uid", true);
 
-        assertThat(requests.getFirst())
+        assertThat(member.requests().getFirst())
                 .startsWith("DELETE /v1/tables/orders?resource=uid&discardUnreplicatedWrites=true ");
     }
 
     @Test
     void shouldTreatEverythingElseAsUnreachable() {
-        status = 503;
+        member.respondWithStatus(503);
         assertThat(client.table(pool(HOST), "orders")).isInstanceOf(NodeResponse.Unreachable.class);
-        status = 200;
-        body = "<html>";
+        member.respondWithStatus(200);
+        member.respondWith("<html>");
         assertThat(client.table(pool(HOST), "orders")).isInstanceOf(NodeResponse.Unreachable.class);
-        body = "null";
+        member.respondWith("null");
         assertThat(client.table(pool(HOST), "orders")).isInstanceOf(NodeResponse.Unreachable.class);
     }
 
     @Test
     void shouldTryTheNextMemberWhileOneHangs() throws Exception {
-        body = golden("table-state.json");
-        CountDownLatch end = new CountDownLatch(1);
-        hanging = end;
+        member.respondWith(golden("table-state.json"));
+        CountDownLatch end = member.hang();
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<NodeResponse<TableState>> response =
                     callers.submit(() -> client.table(pool(HOST, "localhost"), "orders"));
-            arrivals.acquire();
-            hanging = new CountDownLatch(0);
+            member.awaitRequest();
+            member.stopHanging();
 
             assertThat(response.get()).isInstanceOf(NodeResponse.Ok.class);
-            assertThat(requests).hasSize(2);
+            assertThat(member.requests()).hasSize(2);
         } finally {
             end.countDown();
         }
@@ -422,26 +399,26 @@ class HttpNodeClientTest {
     /** Otherwise the Tables of a stalled pool would occupy all operator threads and block other pools' Tables. */
     @Test
     void shouldKeepOneCallAtATimeWaitingForAMemberThatHangs() throws Exception {
-        body = golden("table-state.json");
+        member.respondWith(golden("table-state.json"));
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
             Callable<NodeResponse<TableState>> call = () -> client.table(pool(HOST), "orders");
-            hanging = new CountDownLatch(1);
-            status = 503;
+            CountDownLatch hanging = member.hang();
+            member.respondWithStatus(503);
             Future<NodeResponse<TableState>> inVain = callers.submit(call);
-            arrivals.acquire();
+            member.awaitRequest();
             // A wait of half the connect timeout counts as long.
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(hanging::countDown);
             assertThat(inVain.get()).isInstanceOf(NodeResponse.Unreachable.class);
 
-            hanging = new CountDownLatch(1);
-            status = 200;
+            hanging = member.hang();
+            member.respondWithStatus(200);
             Future<NodeResponse<TableState>> waiting = callers.submit(call);
-            arrivals.acquire();
+            member.awaitRequest();
             NodeResponse<TableState> atOnce = call.call();
             hanging.countDown();
 
             assertThat(atOnce).isInstanceOf(NodeResponse.Unreachable.class);
-            assertThat(requests).hasSize(2);
+            assertThat(member.requests()).hasSize(2);
             assertThat(waiting.get()).isInstanceOf(NodeResponse.Ok.class);
             assertThat(call.call()).isInstanceOf(NodeResponse.Ok.class);
         }
@@ -454,12 +431,12 @@ class HttpNodeClientTest {
         client.tables(pool(HOST));
 
         // Members with another pool's data are identified by their status.
-        assertThat(recipients).containsExactly("default " + HOST + " null", "default " + HOST + " pool-uid");
+        assertThat(member.recipients()).containsExactly("default " + HOST + " null", "default " + HOST + " pool-uid");
     }
 
     @Test
     void shouldTryTheNextMemberWhenTheAddressBelongsToAnotherPod() {
-        status = 421;
+        member.respondWithStatus(421);
 
         assertThat(client.tables(pool(HOST))).isInstanceOf(NodeResponse.Unreachable.class);
     }
@@ -470,33 +447,7 @@ class HttpNodeClientTest {
     }
 
     private PoolAccess pool(String... hosts) {
-        return new PoolAccess(
-                "default", "pool-uid", List.of(hosts), server.getAddress().getPort(), "secret");
-    }
-
-    private void respond(HttpExchange exchange) throws IOException {
-        String received = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                + exchange.getRequestHeaders().getFirst("Authorization") + " " + received);
-        recipients.add(Stream.of("Tepui-Pool", "Tepui-Member", "Tepui-Pool-Id")
-                .map(header -> String.valueOf(exchange.getRequestHeaders().getFirst(header)))
-                .collect(Collectors.joining(" ")));
-        token = exchange.getRequestHeaders().getFirst("Tepui-Fencing-Token");
-        CountDownLatch end = hanging;
-        arrivals.release();
-        await(end);
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
-        exchange.getResponseBody().write(bytes);
-        exchange.close();
-    }
-
-    private static void await(CountDownLatch end) throws IOException {
-        try {
-            end.await();
-        } catch (InterruptedException e) {
-            throw new IOException(e);
-        }
+        return new PoolAccess("default", "pool-uid", List.of(hosts), member.port(), "secret");
     }
 
     private static String golden(String file) throws IOException {
