@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,46 +28,61 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Writing takes time proportional to the group's size, but JRaft requests the snapshot under the lock that
  * heartbeats to that follower need. The export is therefore announced at once and written on another thread. A follower
- * that requests a file before the export is complete gets a retry response.
+ * that requests a file before the export is complete gets a retry response. Writing begins with the first request,
+ * because a follower may reject the announcement, for example while it is still connecting to the leader.
  */
 final class GroupExport implements FileReader {
     private static final Logger LOG = LoggerFactory.getLogger(GroupExport.class);
 
     private final JRaftStateMachine machine;
+    private final Executor storageThreads;
     private final Pacer pacer;
     private final Path directory;
     private final RaftOptions raftOptions;
+    private final SnapshotMeta meta;
     private final long readerId;
     /** Null while the Raft snapshot is still being exported. */
     private volatile SnapshotFileReader files;
 
-    private boolean writing = true;
+    private boolean requested;
+    private boolean writing;
     private boolean closed;
 
-    /** Announces the export and starts to write it. {@code meta} is that of the leader's own snapshot. */
+    /** Announces the export. {@code meta} is that of the leader's own snapshot. */
     GroupExport(ExportingSnapshotStorage.Sources sources, Path directory, RaftOptions raftOptions, SnapshotMeta meta) {
         this.machine = sources.machine();
+        this.storageThreads = sources.storageThreads();
+        this.meta = meta;
         this.pacer = sources.pacers().get();
         this.directory = directory;
         this.raftOptions = raftOptions;
         machine.exports().incrementAndGet();
         readerId = FileService.getInstance().addReader(this);
-        try {
-            sources.storageThreads().execute(() -> run(meta));
-        } catch (RuntimeException | Error e) {
-            // JRaft would keep the reader and its lock forever if the constructor threw.
-            fail(e);
-            finishedWriting();
-        }
     }
 
     long readerId() {
         return readerId;
     }
 
-    private void run(SnapshotMeta meta) {
+    private void beginWritingOnce() {
+        synchronized (this) {
+            if (requested || closed) {
+                return;
+            }
+            requested = true;
+            writing = true;
+        }
         try {
-            files = write(meta);
+            storageThreads.execute(this::run);
+        } catch (RuntimeException | Error e) {
+            fail(e);
+            finishedWriting();
+        }
+    }
+
+    private void run() {
+        try {
+            files = write();
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
         } finally {
@@ -84,7 +100,7 @@ final class GroupExport implements FileReader {
         FileService.getInstance().removeReader(readerId);
     }
 
-    private SnapshotFileReader write(SnapshotMeta meta) throws IOException {
+    private SnapshotFileReader write() throws IOException {
         Path state = Files.createDirectories(directory.resolve(SavedPosition.STATE));
         StateMachine.Position position = machine.delegate().exportTo(state);
         new SavedPosition(true, position).write(directory);
@@ -129,6 +145,7 @@ final class GroupExport implements FileReader {
             throws IOException, RetryAgainException {
         SnapshotFileReader reader = files;
         if (reader == null) {
+            beginWritingOnce();
             throw new RetryAgainException("the Raft snapshot is still being exported");
         }
         int read = reader.readFile(buffer, file, offset, maxCount);

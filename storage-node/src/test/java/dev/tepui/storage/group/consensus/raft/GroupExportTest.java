@@ -54,9 +54,32 @@ class GroupExportTest {
     }
 
     @Test
+    void shouldWriteNothingForAFollowerThatRequestsNoFile() {
+        GroupExport export = export(tasks::add);
+
+        closeAndExpectNothingLeft(export);
+        request(export);
+
+        assertThat(tasks).isEmpty();
+    }
+
+    @Test
+    void shouldBeWrittenOnceForRepeatedRequests() {
+        GroupExport export = export(tasks::add);
+
+        request(export);
+        request(export);
+
+        assertThat(tasks).hasSize(1);
+        tasks.forEach(Runnable::run);
+        closeAndExpectNothingLeft(export);
+    }
+
+    @Test
     void shouldBeWithdrawnWhenWritingThrowsAnException() {
         state.failure = new IllegalStateException("disk full");
         GroupExport export = export(Runnable::run);
+        request(export);
         expectGone(export);
         closeAndExpectNothingLeft(export);
     }
@@ -65,16 +88,17 @@ class GroupExportTest {
     void shouldBeWithdrawnWhenWritingThrowsAnError() {
         state.failure = new NoClassDefFoundError("compressor");
         GroupExport export = export(Runnable::run);
+        request(export);
         expectGone(export);
         closeAndExpectNothingLeft(export);
     }
 
-    /** An exception from the constructor would leave JRaft's replicator with a reader that it never closes. */
     @Test
     void shouldBeWithdrawnWhenNoThreadCanWriteIt() {
         GroupExport export = export(task -> {
             throw new RejectedExecutionException("stopping");
         });
+        request(export);
         expectGone(export);
         closeAndExpectNothingLeft(export);
     }
@@ -82,6 +106,7 @@ class GroupExportTest {
     @Test
     void shouldDeleteItsFilesWhenItIsClosedWhileBeingWritten() {
         GroupExport export = export(tasks::add);
+        request(export);
         export.close();
         tasks.forEach(Runnable::run);
         expectGone(export);
@@ -98,6 +123,12 @@ class GroupExportTest {
                 directory.resolve("export"),
                 new RaftOptions(),
                 META);
+    }
+
+    private static void request(GroupExport export) {
+        assertThatThrownBy(() ->
+                        export.readFile(ByteBufferCollector.allocate(), Snapshot.JRAFT_SNAPSHOT_META_FILE, 0, 100))
+                .isInstanceOf(RetryAgainException.class);
     }
 
     private void expectGone(GroupExport export) {
