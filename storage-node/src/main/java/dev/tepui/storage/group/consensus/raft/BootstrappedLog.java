@@ -59,7 +59,7 @@ final class BootstrappedLog {
             GroupMetaStorage.put(store, group, batch, Bootstrap.TERM, PeerId.emptyPeer());
             batch.put(
                     store.family(LogStore.Part.META),
-                    LogStore.metaKey(group, RaftConsensus.IDENTITY),
+                    LogStore.metaKey(group, StoredIdentities.KEY),
                     ByteBuffer.allocate(Integer.BYTES).putInt(identity).array());
         });
     }

@@ -14,7 +14,7 @@ import org.rocksdb.RocksIterator;
  * access to the log, so that an entry that a new leader has replaced is not resurrected.
  */
 final class LogEncryptionMigration implements EncryptedFiles {
-    private static final byte[] DONE_KEY = LogStore.metaKey(RaftConsensus.NODE, "encrypted");
+    private static final byte[] DONE_KEY = LogStore.metaKey(StoredIdentities.NODE, "encrypted");
     private static final byte[] DONE = {1};
 
     /** Bytes rewritten per exclusive section, which blocks other users of the log for a few milliseconds. */
@@ -48,7 +48,7 @@ final class LogEncryptionMigration implements EncryptedFiles {
             return true;
         }
         store.compact();
-        store.write(RaftConsensus.NODE, batch -> batch.put(store.family(LogStore.Part.META), DONE_KEY, DONE));
+        store.write(StoredIdentities.NODE, batch -> batch.put(store.family(LogStore.Part.META), DONE_KEY, DONE));
         return false;
     }
 

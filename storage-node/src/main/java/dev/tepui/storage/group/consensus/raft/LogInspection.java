@@ -66,8 +66,8 @@ final class LogInspection {
         Set<Integer> groups = new TreeSet<>(readable.lastIndexes().keySet());
         synced.positions().forEach(position -> groups.add(position.group()));
         // The node's own record is not Raft state; the node generates a new identity if it is lost.
-        groups.remove(RaftConsensus.NODE);
-        synced.remove(RaftConsensus.NODE);
+        groups.remove(StoredIdentities.NODE);
+        synced.remove(StoredIdentities.NODE);
         for (int group : groups) {
             Position position = synced.of(group);
             // If the positions may be incomplete, any group may have lost an unrecorded change.

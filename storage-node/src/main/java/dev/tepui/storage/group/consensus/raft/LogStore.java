@@ -120,26 +120,13 @@ final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Opens or creates a plain log store. */
-    static LogStore open(Path directory) {
-        return open(directory, (KeyRing) null);
-    }
-
     /**
      * Opens or creates the log store; throws {@link StoreException} with a text for the administrator.
      *
+     * @param boot the ID of this boot of the machine, which distinguishes a power failure from a crash
      * @param ring null when entries are not encrypted
      */
-    static LogStore open(Path directory, KeyRing ring) {
-        return open(directory, SyncedPositions.currentBootId(), ring);
-    }
-
-    /** Opens the store with a given machine boot ID; for tests. */
-    static LogStore open(Path directory, UUID boot) {
-        return open(directory, boot, null);
-    }
-
-    private static LogStore open(Path directory, UUID boot, KeyRing ring) {
+    static LogStore open(Path directory, UUID boot, KeyRing ring) {
         Path absolute = directory.toAbsolutePath();
         try {
             DurableFiles.createDirectories(absolute);

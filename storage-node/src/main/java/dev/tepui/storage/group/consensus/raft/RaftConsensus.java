@@ -15,10 +15,8 @@ import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.TaskMonitor;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +49,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftConsensus implements Consensus {
     private static final Logger LOG = LoggerFactory.getLogger(RaftConsensus.class);
-    static final String IDENTITY = "identity";
-
-    /** The pseudo group ID for node-wide records; sorts after all groups. */
-    static final int NODE = Integer.MAX_VALUE;
-
     /** The maximum off-heap memory of the log store. */
     public static final long LOG_MEMORY_BYTES = LogOptions.MEMORY_BYTES;
 
@@ -65,6 +58,7 @@ public final class RaftConsensus implements Consensus {
     private final RaftSettings settings;
     private final GroupServices.Logs logs;
     private final LogStore store;
+    private final StoredIdentities identities;
     private final HandshakeVerifier handshakeVerifier;
     private final RaftMessenger messenger;
     private final MemberConnector connector;
@@ -94,11 +88,12 @@ public final class RaftConsensus implements Consensus {
         this.settings = settings;
         this.logs = logs;
         suspendDetector = new SuspendDetector(settings.electionTimeoutMs(), System::nanoTime, wallMillis);
-        store = LogStore.open(settings.directory().resolve("log"), settings.ring());
+        store = LogStore.open(settings.directory().resolve("log"), SyncedPositions.currentBootId(), settings.ring());
+        identities = new StoredIdentities(store);
         try {
             DirectoryTrees.delete(exports());
             Files.createDirectories(exports());
-            handshakeVerifier = new HandshakeVerifier(pool, settings.address(), establishDataIdentity());
+            handshakeVerifier = new HandshakeVerifier(pool, settings.address(), identities.establishForNode());
         } catch (IOException e) {
             store.close();
             throw new StoreException("cannot write to " + exports() + ": " + FailureText.of(e), e, true);
@@ -158,12 +153,12 @@ public final class RaftConsensus implements Consensus {
         if (closed || replicas.containsKey(group)) {
             throw new IllegalStateException(closed ? "Raft is stopped" : Replica.nameOf(group) + " is running");
         }
-        OptionalInt identity = storedIdentity(bootstrap.parent());
+        OptionalInt identity = identities.ofReplica(bootstrap.parent());
         if (identity.isEmpty()
                 || !bootstrap.voters().contains(new PeerId(port.endpoint(), identity.getAsInt()).toString())) {
             return false;
         }
-        OptionalInt known = storedIdentity(group);
+        OptionalInt known = identities.ofReplica(group);
         if (known.isEmpty()) {
             new BootstrappedLog(store, snapshots(group), JRaftOptions.raft(settings))
                     .write(bootstrap, identity.getAsInt());
@@ -171,13 +166,6 @@ public final class RaftConsensus implements Consensus {
             throw new IllegalStateException("group " + group + " already has a replica that was not bootstrapped here");
         }
         return true;
-    }
-
-    private OptionalInt storedIdentity(int group) {
-        byte[] known = store.get(LogStore.Part.META, LogStore.metaKey(group, IDENTITY));
-        return known == null
-                ? OptionalInt.empty()
-                : OptionalInt.of(ByteBuffer.wrap(known).getInt());
     }
 
     @Override
@@ -189,7 +177,7 @@ public final class RaftConsensus implements Consensus {
             throw new StoreException(
                     Replica.nameOf(spec.group()) + " cannot start: its Raft log has lost entries or votes", null);
         }
-        int identity = establishIdentity(spec);
+        int identity = identities.establishForReplica(spec);
         if (followsOneVoter(spec)) {
             dropFromLastApplied(spec);
         }
@@ -249,36 +237,6 @@ public final class RaftConsensus implements Consensus {
         }
     }
 
-    /**
-     * Returns the permanent identity of this node's replica, creating it if necessary; see {@link PeerIds}. A replica
-     * without votes or entries may still become an initial member.
-     */
-    private int establishIdentity(GroupSpec spec) {
-        OptionalInt known = storedIdentity(spec.group());
-        boolean untouched = !GroupMetaStorage.exists(store, spec.group()) && !store.hasEntries(spec.group());
-        if (known.isPresent() && !(untouched && !spec.voters().isEmpty())) {
-            return known.getAsInt();
-        }
-        int identity = spec.voters().isEmpty() ? PeerIds.newIdentity() : PeerIds.BOOTSTRAPPER;
-        byte[] key = LogStore.metaKey(spec.group(), IDENTITY);
-        byte[] value = ByteBuffer.allocate(Integer.BYTES).putInt(identity).array();
-        store.write(spec.group(), batch -> batch.put(store.family(LogStore.Part.META), key, value));
-        return identity;
-    }
-
-    /** Returns the random non-zero number that has identified this node's Raft state since it was created. */
-    private long establishDataIdentity() {
-        byte[] key = LogStore.metaKey(NODE, IDENTITY);
-        byte[] known = store.get(LogStore.Part.META, key);
-        if (known != null) {
-            return ByteBuffer.wrap(known).getLong();
-        }
-        long identity = 1 + new SecureRandom().nextLong(Long.MAX_VALUE - 1);
-        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(identity).array();
-        store.write(NODE, batch -> batch.put(store.family(LogStore.Part.META), key, value));
-        return identity;
-    }
-
     private NodeOptions options(GroupSpec spec, RaftReplica replica) {
         NodeOptions options = JRaftOptions.node(settings);
         if (replica.identity() == PeerIds.BOOTSTRAPPER) {
@@ -327,7 +285,7 @@ public final class RaftConsensus implements Consensus {
     @Override
     public Set<Integer> lost(Set<Integer> joined) {
         Set<Integer> lost = new TreeSet<>(store.lost());
-        joined.stream().filter(group -> storedIdentity(group).isEmpty()).forEach(lost::add);
+        joined.stream().filter(group -> identities.ofReplica(group).isEmpty()).forEach(lost::add);
         return lost;
     }
 
@@ -432,27 +390,29 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public void close() {
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
+        if (beginClosing()) {
+            transferLeadership();
+            stop();
         }
-        purge.close();
-        transferLeadership();
-        stop();
     }
 
     /** Stops without transferring leadership, as a crash would; for tests. */
     public void kill() {
+        if (beginClosing()) {
+            stop();
+        }
+    }
+
+    /** Returns false if an earlier call has begun. */
+    private boolean beginClosing() {
         synchronized (this) {
             if (closed) {
-                return;
+                return false;
             }
             closed = true;
         }
         purge.close();
-        stop();
+        return true;
     }
 
     private void transferLeadership() {

@@ -65,7 +65,7 @@ class DamagedLogTest {
     void writeAndCrash() throws Exception {
         Path log = directory.resolve("log");
         TreeMap<Integer, TreeMap<String, String>> content = new TreeMap<>();
-        LogStore store = LogStore.open(log, BOOT);
+        LogStore store = LogStore.open(log, BOOT, null);
         for (int i = 0; i < WRITES; i++) {
             if (i == WRITES / 3) {
                 flush(store, true);
@@ -126,7 +126,7 @@ class DamagedLogTest {
             Path copy = copyCrashed(noted);
             long at = synced.end() + random.nextLong(inFlight.end() - synced.end());
             String what = damage(copy.resolve(synced.file().getFileName()), at, synced.end());
-            try (LogStore store = LogStore.open(copy, powerFailed ? NEXT_BOOT : BOOT)) {
+            try (LogStore store = LogStore.open(copy, powerFailed ? NEXT_BOOT : BOOT, null)) {
                 assertThat(store.lost()).as(what).isEmpty();
                 for (int group : synced.content().keySet()) {
                     assertThat(dump(store, group))
@@ -156,7 +156,7 @@ class DamagedLogTest {
             Set<Integer> behind = new TreeSet<>();
             moments.subList(hit, WRITES - 1).forEach(moment -> behind.add(moment.group()));
             Set<Integer> lost;
-            try (LogStore store = LogStore.open(copy, powerFailed ? NEXT_BOOT : BOOT)) {
+            try (LogStore store = LogStore.open(copy, powerFailed ? NEXT_BOOT : BOOT, null)) {
                 lost = store.lost();
                 assertThat(store.lost()).as(what).containsAll(behind);
                 if (!powerFailed) {
@@ -188,7 +188,7 @@ class DamagedLogTest {
             }
             Path copy = copyCrashed(WRITES / 3);
             flip(copy.resolve(damaged.file().getFileName()), damaged.end() - 1);
-            try (LogStore store = LogStore.open(copy, BOOT)) {
+            try (LogStore store = LogStore.open(copy, BOOT, null)) {
                 assertThat(store.lost()).as("seed %d: write %d", seed, hit).contains(damaged.group());
             }
         }
@@ -214,13 +214,13 @@ class DamagedLogTest {
     private void assertStaysLost(Path copy, Set<Integer> lost, String what) throws IOException {
         Path again = copy.resolveSibling("again");
         int first = lost.iterator().next();
-        try (LogStore store = LogStore.open(copy, NEXT_BOOT)) {
+        try (LogStore store = LogStore.open(copy, NEXT_BOOT, null)) {
             assertThat(store.lost()).as(what).isEqualTo(lost);
             copy(copy, again);
             store.deleteGroup(first);
             assertThat(store.lost()).as(what).doesNotContain(first);
         }
-        try (LogStore store = LogStore.open(again, BOOT)) {
+        try (LogStore store = LogStore.open(again, BOOT, null)) {
             assertThat(store.lost()).as(what).isEqualTo(lost);
         }
     }

@@ -49,7 +49,7 @@ class GroupLogStorageTest {
 
     @BeforeEach
     void open() {
-        store = LogStore.open(directory.resolve("log"));
+        store = LogStore.open(directory.resolve("log"), SyncedPositions.currentBootId(), null);
     }
 
     @AfterEach

@@ -45,31 +45,31 @@ class LogEncryptionMigrationTest {
 
     @Test
     void shouldHaveNoPlainEntryInAnyFile() throws IOException {
-        try (LogStore store = LogStore.open(directory(), ring())) {
+        try (LogStore store = LogStore.open(directory(), SyncedPositions.currentBootId(), ring())) {
             append(log(store, 1), 1, 1, ENTRIES);
             assertHolds(log(store, 1), 1, ENTRIES);
         }
         assertThat(PoolSecret.filesWith(MARKER, root.resolve("raft"))).isEmpty();
-        try (LogStore store = LogStore.open(directory(), ring())) {
+        try (LogStore store = LogStore.open(directory(), SyncedPositions.currentBootId(), ring())) {
             assertHolds(log(store, 1), 1, ENTRIES);
         }
     }
 
     @Test
     void shouldEncryptExistingEntries() throws IOException {
-        try (LogStore store = LogStore.open(directory())) {
+        try (LogStore store = LogStore.open(directory(), SyncedPositions.currentBootId(), null)) {
             append(log(store, -1), 1, 1, ENTRIES);
             append(log(store, 2), 1, 1, ENTRIES);
         }
         assertThat(PoolSecret.filesWith(MARKER, root.resolve("raft"))).isNotEmpty();
-        try (LogStore store = LogStore.open(directory(), ring())) {
+        try (LogStore store = LogStore.open(directory(), SyncedPositions.currentBootId(), ring())) {
             assertThat(new LogEncryptionMigration(store, ring()).encryptMore(5_000))
                     .isTrue();
             append(log(store, 2), 1, ENTRIES + 1, ENTRIES + 5);
         }
         // The process restarts midway.
         KeyRing ring = ring();
-        try (LogStore store = LogStore.open(directory(), ring)) {
+        try (LogStore store = LogStore.open(directory(), SyncedPositions.currentBootId(), ring)) {
             LogEncryptionMigration log = new LogEncryptionMigration(store, ring);
             while (log.encryptMore(5_000)) {
                 assertThat(log.encryptedShare()).isZero();
@@ -79,17 +79,19 @@ class LogEncryptionMigrationTest {
             assertHolds(log(store, 2), 1, ENTRIES + 5);
         }
         assertThat(PoolSecret.filesWith(MARKER, root.resolve("raft"))).isEmpty();
-        assertThat(LogStore.open(directory(), ring()).lost()).isEmpty();
+        assertThat(LogStore.open(directory(), SyncedPositions.currentBootId(), ring())
+                        .lost())
+                .isEmpty();
     }
 
     /** A new leader may replace entries at any time, and replaced entries must not reappear. */
     @Test
     void shouldNotResurrectConcurrentlyReplacedEntries() throws Exception {
-        try (LogStore store = LogStore.open(directory())) {
+        try (LogStore store = LogStore.open(directory(), SyncedPositions.currentBootId(), null)) {
             append(log(store, 1), 1, 1, ENTRIES);
         }
         KeyRing ring = ring();
-        try (LogStore store = LogStore.open(directory(), ring)) {
+        try (LogStore store = LogStore.open(directory(), SyncedPositions.currentBootId(), ring)) {
             AtomicBoolean done = new AtomicBoolean();
             GroupLogStorage log = log(store, 1);
             CompletableFuture<Long> leaders = CompletableFuture.supplyAsync(() -> {

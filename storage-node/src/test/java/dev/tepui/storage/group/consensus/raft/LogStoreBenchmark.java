@@ -43,7 +43,7 @@ public final class LogStoreBenchmark {
         int mib = args.length > 1 ? Integer.parseInt(args[1]) : 512;
         int rate = args.length > 2 ? Integer.parseInt(args[2]) : 10;
         OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        try (LogStore store = LogStore.open(directory);
+        try (LogStore store = LogStore.open(directory, SyncedPositions.currentBootId(), null);
                 ScheduledExecutorService purging = Executors.newSingleThreadScheduledExecutor();
                 ExecutorService threads = Executors.newFixedThreadPool(GROUPS + 1)) {
             int purgeSeconds = Math.max(1, 50 / rate);
@@ -81,7 +81,7 @@ public final class LogStoreBenchmark {
         }
         System.out.printf("on disk at the end: %.1f MiB%n", size(directory) / MIB);
         long before = System.nanoTime();
-        LogStore.open(directory).close();
+        LogStore.open(directory, SyncedPositions.currentBootId(), null).close();
         System.out.printf("opening takes %.0f ms%n", (System.nanoTime() - before) / 1e6);
     }
 

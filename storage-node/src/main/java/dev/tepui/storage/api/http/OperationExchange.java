@@ -1,0 +1,236 @@
+package dev.tepui.storage.api.http;
+
+import dev.tepui.storage.api.access.AccessGate;
+import dev.tepui.storage.api.connection.IdleConnectionReaper;
+import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.Invocation;
+import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.api.operation.RequestAdmission;
+import dev.tepui.storage.api.operation.RequestOrigin;
+import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.api.request.Dispatcher;
+import dev.tepui.storage.api.request.RequestIds;
+import dev.tepui.storage.api.request.RequestObserver;
+import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.wire.error.ApiError;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A complete request for an operation, from its dispatch to its response. */
+final class OperationExchange implements RequestOrigin {
+    private static final CharSequence INVOCATION_ID = HttpHeaders.createOptimized("amz-sdk-invocation-id");
+    private static final CharSequence SDK_REQUEST = HttpHeaders.createOptimized("amz-sdk-request");
+    private static final CharSequence SDK_RETRY = HttpHeaders.createOptimized("amz-sdk-retry");
+    /** Newer SDKs wait at least this long before they retry. */
+    private static final CharSequence RETRY_AFTER_MILLIS = HttpHeaders.createOptimized("x-amz-retry-after");
+
+    /** The response to a larger read is written on another thread, because it would occupy the loop for over 0.5 ms. */
+    private static final int INLINE_READ_MAX_BYTES = 128 << 10;
+
+    /** The operations with large responses that change nothing, so that they can be throttled after they have run. */
+    private static final Set<String> READS =
+            Set.of("GetItem", "BatchGetItem", "TransactGetItems", "Query", "Scan", "SearchVectors", "GetRecords");
+
+    private final LoopResources loop;
+    private final HttpServerRequest request;
+    private final IdleConnectionReaper.State connection;
+    private final RequestBody body;
+    /** Null when the request names no operation. */
+    private final AccessGate.AccessCheck visit;
+
+    private final String requestId = RequestIds.next();
+    private final long startNanos = System.nanoTime();
+    private String operation = LoopResources.UNKNOWN;
+    /** Null until the request is parsed. */
+    private Call call;
+
+    private RequestAdmission admission;
+
+    private ResponseBuffer buffer;
+
+    OperationExchange(
+            LoopResources loop,
+            HttpServerRequest request,
+            IdleConnectionReaper.State connection,
+            RequestBody body,
+            AccessGate.AccessCheck visit) {
+        this.loop = loop;
+        this.buffer = loop.buffer;
+        this.request = request;
+        this.connection = connection;
+        this.body = body;
+        this.visit = visit;
+    }
+
+    @Override
+    public void resume(Runnable waiting) {
+        loop.context.runOnContext(turn -> waiting.run());
+    }
+
+    @Override
+    public boolean isDisconnected() {
+        return request.response().closed();
+    }
+
+    void run() {
+        connection.operationBegins();
+        loop.operationBegins();
+        CompletableFuture<Operation.ResponseBody> response;
+        try {
+            response = start();
+        } catch (RuntimeException e) {
+            finish(null, e);
+            return;
+        }
+        if (response.isDone()) {
+            response.whenComplete(this::finish);
+        } else {
+            response.whenComplete((result, failure) -> loop.context.runOnContext(turn -> finish(result, failure)));
+        }
+    }
+
+    private CompletableFuture<Operation.ResponseBody> start() {
+        Operations.Entry entry = loop.dispatcher.find(request.getHeader(ApiExchanges.TARGET));
+        if (entry != null) {
+            operation = entry.name();
+        }
+        if (loop.hasTooManyInFlight()) {
+            throw ApiError.throttling("Too many concurrent requests");
+        }
+        byte[] received = body.received();
+        Caller caller = visit == null ? null : visit.authenticate(received);
+        if (visit != null && loop.multiRegion.handles(request)) {
+            return loop.multiRegion.handle(request, operation, received).toCompletableFuture();
+        }
+        ContentCoding coding = ContentCoding.named(request.getHeader(HttpHeaders.CONTENT_ENCODING));
+        if (coding == null) {
+            throw ApiError.serialization("The content encoding of the request is not supported");
+        }
+        byte[] bytes = body.unwrap(received, coding, loop.buffer.compression());
+        if (entry == null) {
+            throw Dispatcher.unknownOperation(request.getHeader(ApiExchanges.TARGET), bytes);
+        }
+        call = loop.dispatcher.read(caller, entry, bytes, body.memory());
+        admission = loop.dispatcher.requireAdmission(call, this);
+        loop.dispatcher.identify(
+                call,
+                Invocation.of(
+                        request.getHeader(INVOCATION_ID),
+                        request.getHeader(SDK_REQUEST),
+                        request.getHeader(SDK_RETRY)));
+        return visit.permit(call, entry)
+                .thenCompose(permitted -> entry.operation().handle(call))
+                .toCompletableFuture();
+    }
+
+    private void finish(Operation.ResponseBody response, Throwable failure) {
+        ContentCoding.Preference accepted = ResponseSender.acceptedBy(request);
+        if (failure == null && admission != null && admission.readBytes() > INLINE_READ_MAX_BYTES) {
+            buffer = new ResponseBuffer();
+            loop.writers
+                    .executeBlocking(() -> write(response, null, accepted), false)
+                    .onComplete(error -> end(() -> send(error), true), broken -> finish(null, broken))
+                    .onComplete(sent -> buffer.close());
+        } else if (failure instanceof RequestBody.TooLargeException) {
+            end(this::rejectAsTooLarge, false);
+        } else {
+            ApiError error = failure == null ? null : Dispatcher.toError(failure, operation, requestId);
+            if (error != null && admission != null && admission.wasEvicted()) {
+                rejectLater(error, accepted);
+            } else {
+                end(() -> send(write(response, error, accepted)), error == null);
+            }
+        }
+    }
+
+    private void end(Runnable response, boolean hasSucceeded) {
+        loop.operationEnds();
+        try {
+            response.run();
+        } finally {
+            if (admission != null) {
+                admission.end(hasSucceeded, loop.releases);
+            }
+        }
+    }
+
+    /** Frees the request at once. The delay keeps a client that retries immediately from using the member. */
+    private void rejectLater(ApiError error, ContentCoding.Preference accepted) {
+        loop.operationEnds();
+        String table = call.table();
+        visit.audit(call, requestId, error);
+        call = null;
+        admission = null;
+        body.memory().release();
+        long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        loop.context.owner().setTimer(Math.max(1, Admission.WAIT_MAX_MILLIS - waitedMillis), timer -> {
+            write(null, error, accepted);
+            deliver(error, table);
+        });
+    }
+
+    private void rejectAsTooLarge() {
+        body.memory().release();
+        loop.sendTooLarge(request);
+        connection.operationEnds(System.nanoTime());
+    }
+
+    private void send(ApiError error) {
+        if (visit != null) {
+            visit.audit(call, requestId, error);
+        }
+        deliver(error, call == null ? null : call.table());
+    }
+
+    /** Sends what has been written. */
+    private void deliver(ApiError error, String table) {
+        int status = 200;
+        String result = RequestObserver.OK;
+        if (error != null) {
+            if (error.throttling() != null && error.throttling().retryAfterMillis() > 0) {
+                long pause = error.throttling().retryAfterMillis();
+                request.response().putHeader(RETRY_AFTER_MILLIS, Long.toString(pause));
+            }
+            status = error.type().status();
+            result = error.type().shortName();
+        }
+        if (request.response().closed()) {
+            body.memory().release();
+        } else {
+            body.memory().takeInAnyCase(buffer.unchargedBytes());
+            loop.sender
+                    .send(request, requestId, status, buffer)
+                    .onComplete(sent -> body.memory().release());
+        }
+        buffer.clear();
+        long now = System.nanoTime();
+        connection.operationEnds(now);
+        loop.observer.responded(operation, table, result, now - startNanos);
+    }
+
+    /** Writes the error, or the result if there is none. Returns the error that the client gets, or null. */
+    private ApiError write(Operation.ResponseBody response, ApiError error, ContentCoding.Preference accepted) {
+        ApiError sent = error;
+        try {
+            buffer.write(error == null ? response : out -> Dispatcher.write(out, error, operation), body.memory());
+        } catch (RuntimeException failure) {
+            ApiError unsendable = errorOfUnsendable(failure);
+            buffer.writeShort(out -> Dispatcher.write(out, unsendable, operation));
+            sent = unsendable;
+        }
+        buffer.compress(accepted);
+        return sent;
+    }
+
+    private ApiError errorOfUnsendable(RuntimeException failure) {
+        ApiError error = Dispatcher.toError(failure, operation, requestId);
+        return error.type().isThrottling() && !READS.contains(operation)
+                ? ApiError.outcomeUnknown(
+                        "The request was processed, but its response cannot be sent: " + error.getMessage())
+                : error;
+    }
+}
