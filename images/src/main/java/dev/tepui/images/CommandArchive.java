@@ -53,7 +53,7 @@ record CommandArchive(Checkout checkout, Path work, Path target) {
         copyTree(java, home.resolve("runtime"));
         // The JVM rejects an AOT cache if a jar's modification time differs from the one in the training run.
         Tarball.setModificationTimes(home);
-        ServeTraining.writeCache(home.resolve("bin/tepui"), home.resolve("lib/serve.aot"));
+        ServeTraining.writeCache(checkout, home.resolve("bin/tepui"), home.resolve("lib/serve.aot"));
         return pack(home, libraries, true);
     }
 

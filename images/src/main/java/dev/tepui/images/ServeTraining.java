@@ -27,7 +27,7 @@ final class ServeTraining {
     private ServeTraining() {}
 
     /** Writes the cache; throws if the server fails or rejects a request. */
-    static void writeCache(Path launcher, Path cache) throws IOException, InterruptedException {
+    static void writeCache(Checkout checkout, Path launcher, Path cache) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
                         launcher.toString(), "serve", "--port", "0", "--exit-on-stdin-close")
                 // A relative path needs no quoting in the variable.
@@ -41,7 +41,7 @@ final class ServeTraining {
             if (line == null || !line.startsWith(READY)) {
                 throw new IllegalStateException("tepui serve did not start for the training run: " + line);
             }
-            sendRequests(URI.create(line.substring(READY.length())));
+            sendRequests(requests(checkout), URI.create(line.substring(READY.length())));
             server.getOutputStream().close();
             List<String> rest = output.lines().toList();
             if (server.waitFor() != 0 || !Files.exists(cache)) {
@@ -53,24 +53,31 @@ final class ServeTraining {
         }
     }
 
-    private static void sendRequests(URI endpoint) throws IOException, InterruptedException {
-        try (HttpClient client = HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .build();
-                InputStream script = ServeTraining.class.getResourceAsStream("serve-training.txt")) {
-            for (String entry : new String(script.readAllBytes(), StandardCharsets.UTF_8).split("\n\n")) {
-                String[] operationAndBody = entry.split("\n", 2);
+    /** Returns the weight, operation and body of each request with which the storage node is trained. */
+    private static List<String[]> requests(Checkout checkout) throws IOException {
+        return Files.readString(checkout.built("storage-node/target/classes/training/requests.txt"))
+                .replaceAll("\n +", " ")
+                .replaceAll("\\$(KEY|TEXT)", "1")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.split(" ", 3))
+                .toList();
+    }
+
+    private static void sendRequests(List<String[]> requests, URI endpoint) throws IOException, InterruptedException {
+        try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            for (String[] fields : requests) {
                 HttpRequest request = HttpRequest.newBuilder(endpoint)
                         .header("Content-Type", "application/x-amz-json-1.0")
-                        .header("X-Amz-Target", "DynamoDB_20120810." + operationAndBody[0])
+                        .header("X-Amz-Target", "DynamoDB_20120810." + fields[1])
                         .header("X-Amz-Date", "20200101T000000Z")
                         .header("Authorization", AUTHORIZATION)
-                        .POST(HttpRequest.BodyPublishers.ofString(operationAndBody[1]))
+                        .POST(HttpRequest.BodyPublishers.ofString(fields[2]))
                         .build();
                 HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
                 if (response.statusCode() != 200) {
                     throw new IllegalStateException(
-                            operationAndBody[0] + " failed in the training run: " + response.body());
+                            fields[1] + " failed in the training run: " + response.body());
                 }
             }
         }
