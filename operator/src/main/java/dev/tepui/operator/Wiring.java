@@ -52,6 +52,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +111,7 @@ public class Wiring {
     @Produces
     @Singleton
     RoleReviews roleReviews(KubernetesClient client) {
-        return new RoleReviews(client);
+        return new RoleReviews(client, Duration.ofSeconds(2));
     }
 
     @Produces

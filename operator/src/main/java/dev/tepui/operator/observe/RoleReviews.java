@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -17,19 +18,13 @@ import java.util.List;
  */
 public final class RoleReviews {
     private static final String ACCOUNTS = "system:serviceaccounts";
-    private static final int TIMEOUT_MS = 2_000;
 
     private final KubernetesClient client;
 
-    /** Uses a short timeout and no retries, because the caller retries and uses its previous result until then. */
-    public RoleReviews(KubernetesClient client) {
-        this(client, TIMEOUT_MS);
-    }
-
-    /** Uses a custom timeout, for tests on a busy machine. */
-    RoleReviews(KubernetesClient client, int timeoutMillis) {
+    /** Makes no retries, because the caller retries and uses its previous result until then. */
+    public RoleReviews(KubernetesClient client, Duration timeout) {
         RequestConfig once = new RequestConfigBuilder()
-                .withRequestTimeout(timeoutMillis)
+                .withRequestTimeout((int) timeout.toMillis())
                 .withRequestRetryBackoffLimit(0)
                 .build();
         this.client = client.newClient(once).adapt(KubernetesClient.class);

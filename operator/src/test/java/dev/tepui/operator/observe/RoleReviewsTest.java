@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +27,7 @@ class RoleReviewsTest {
     private static final String RESPONSE = """
             {"apiVersion": "authorization.k8s.io/v1", "kind": "LocalSubjectAccessReview",
              "status": {"allowed": true}}""";
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Subject WEB = new Subject("front", "web");
 
     private final List<String> asked = new CopyOnWriteArrayList<>();
@@ -62,7 +63,7 @@ class RoleReviewsTest {
 
     @Test
     void shouldSendTheGroupsOfAServiceAccount() {
-        assertThat(new RoleReviews(client, PATIENCE_MILLIS).isAllowed(WEB, "shop", new ResourceAttributes()))
+        assertThat(new RoleReviews(client, PATIENCE).isAllowed(WEB, "shop", new ResourceAttributes()))
                 .isTrue();
         assertThat(asked)
                 .singleElement()
@@ -75,7 +76,7 @@ class RoleReviewsTest {
     @Test
     void shouldFailFastWhenTheApiServerIsUnhealthy() {
         status = 503;
-        RoleReviews reviews = new RoleReviews(client, PATIENCE_MILLIS);
+        RoleReviews reviews = new RoleReviews(client, PATIENCE);
 
         assertThatThrownBy(() -> reviews.isAllowed(WEB, "shop", new ResourceAttributes()))
                 .isInstanceOf(KubernetesClientException.class);

@@ -26,6 +26,9 @@ import java.util.function.Supplier;
 
 /** Wires together the authentication and authorization of the node's client API. */
 final class AccessControl {
+    /** Short, because client requests wait for a review. */
+    private static final long REVIEW_MILLIS = 3_000;
+
     private static final long POLL_MILLIS = 1_000;
 
     private final AccessFile file;
@@ -57,7 +60,7 @@ final class AccessControl {
                     scheduler,
                     scheduler.machine().waitingThreads("grant-cache"));
             return new GrantCache(
-                    operatorOrNull == null ? AccessReviews.NONE : new OperatorReviews(operatorOrNull),
+                    operatorOrNull == null ? AccessReviews.NONE : new OperatorReviews(operatorOrNull, REVIEW_MILLIS),
                     new PeerGrantExchange(this::others, pool.consensus().messenger()),
                     scheduler,
                     file,
@@ -65,7 +68,7 @@ final class AccessControl {
         }
 
         private TokenReviews tokenReviews() {
-            return operatorOrNull == null ? TokenReviews.NONE : new OperatorReviews(operatorOrNull);
+            return operatorOrNull == null ? TokenReviews.NONE : new OperatorReviews(operatorOrNull, REVIEW_MILLIS);
         }
 
         private List<String> others() {

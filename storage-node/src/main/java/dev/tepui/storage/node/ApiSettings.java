@@ -25,8 +25,6 @@ final class ApiSettings {
 
     private static ApiServerConfig server(Configuration configuration, int port) {
         return ApiServerConfig.of(
-                configuration.listenAddress(),
-                port,
-                Math.max(1, Runtime.getRuntime().availableProcessors()));
+                configuration.listenAddress(), port, Runtime.getRuntime().availableProcessors());
     }
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A node's configuration, read only from the {@code TEPUI_…} environment variables listed below.
@@ -23,7 +24,8 @@ import java.util.function.Supplier;
  * @param region TEPUI_REGION: the AWS region in ARNs, default {@code us-east-1}
  * @param node TEPUI_NODE: the name of this node (the pod), default the zone followed by {@code -0}
  * @param self this node as a member: TEPUI_ZONE and TEPUI_HOST (default TEPUI_ADDRESS)
- * @param address TEPUI_ADDRESS: this node's address, default 127.0.0.1; see {@link #listenAddress}
+ * @param address TEPUI_ADDRESS: this node's address, default 127.0.0.1
+ * @param listenAddress the address that the API and admin ports bind
  * @param members TEPUI_MEMBERS: all members as {@code zone/host}, default this node alone
  * @param groups TEPUI_GROUPS: the number of replication groups at bootstrap, default 1
  * @param recoveryEpoch TEPUI_RECOVERY_EPOCH: a member whose data is from an earlier epoch starts fenced, default 0
@@ -62,6 +64,7 @@ public record Configuration(
         String node,
         Member self,
         String address,
+        String listenAddress,
         MemberList members,
         int groups,
         long recoveryEpoch,
@@ -88,7 +91,7 @@ public record Configuration(
         long archiveBacklogBytes,
         AllowedSources migrationSources) {
 
-    /** TCP ports. {@code lambda} is 0 if the Lambda Runtime API is not served. */
+    /** TCP ports. {@code raft}, {@code admin} and {@code lambda} are 0 if the port is not served. */
     public record Ports(int api, int raft, int admin, int lambda) {}
 
     /** Thrown if the environment is not a valid configuration. The message lists every problem. */
@@ -110,12 +113,12 @@ public record Configuration(
 
     /**
      * Reads the settings of the standalone server, for which a client port may be 0 to select a free one. It has no
-     * Raft port and no admin port, so the member address in its data never changes.
+     * Raft port and no admin port, so the member address in its data never changes. It binds exactly the given address.
      */
     public static Configuration standalone(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.putAll(Map.of("TEPUI_HOST", "127.0.0.1", "TEPUI_PORT_RAFT", "0", "TEPUI_PORT_ADMIN", "0"));
-        return from(new Reader(all, 0));
+        return from(new Reader(all, 0), UnaryOperator.identity());
     }
 
     /** Loads a file that the configuration names; throws {@link InvalidException} if the loader rejects it. */
@@ -127,12 +130,15 @@ public record Configuration(
         }
     }
 
-    /** Whether this is the configuration of the standalone server; see {@link #standalone}. */
-    boolean isStandalone() {
-        return ports.raft() == 0;
+    /**
+     * A pod binds all addresses, because {@code kubectl port-forward} connects to the loopback address and a Service
+     * may use the pod's second address. A node on a loopback address shares the machine with others.
+     */
+    static Configuration from(Reader read) {
+        return from(read, address -> isLoopback(address) ? address : "0.0.0.0");
     }
 
-    static Configuration from(Reader read) {
+    private static Configuration from(Reader read, UnaryOperator<String> listenAddress) {
         // Only validated here: logback.xml applies it before the configuration is read.
         read.choice("TEPUI_LOG_FORMAT", "text", "text", "json");
         String zone = read.text("TEPUI_ZONE", "a");
@@ -164,6 +170,7 @@ public record Configuration(
                 read.text("TEPUI_NODE", zone + "-0"),
                 self,
                 address,
+                listenAddress.apply(address),
                 members,
                 (int) read.number("TEPUI_GROUPS", 1, 1, GroupLayout.GROUPS_MAX),
                 read.number("TEPUI_RECOVERY_EPOCH", 0, 0, RecoveryEpoch.MAX),
@@ -194,16 +201,6 @@ public record Configuration(
             throw new InvalidException(read.problems);
         }
         return configuration;
-    }
-
-    /**
-     * Returns the listen address of the API and admin ports. In a pod this is all addresses, because {@code kubectl
-     * port-forward} connects to the loopback address and a Service may use the pod's second address. A node on a
-     * loopback address binds only that one, because it shares the machine with others. The standalone server binds
-     * exactly the address that the user specifies.
-     */
-    String listenAddress() {
-        return isStandalone() || isLoopback(address) ? address : "0.0.0.0";
     }
 
     /** An upgraded operator does not restart the members to add the variable, so its pods must listen without it. */

@@ -63,9 +63,7 @@ final class DataFiles implements Engines {
         memory.warning().ifPresent(reason -> LOG.warn("the memory limit is too low; increase it reason={}", reason));
         long reserveBytes = Disk.reserveBytes(
                 configuration.dataDirectory().toFile().getTotalSpace(), configuration.diskReserveBytes());
-        if (configuration.isStandalone()) {
-            RocksLibrary.loadWithoutLeftovers();
-        }
+        RocksLibrary.loadWithoutLeftovers();
         return RocksStore.open(
                 directory.store(),
                 new StoreLimits(memory.storeCacheBytes(), memory.writeBufferBytes(), 0, reserveBytes),

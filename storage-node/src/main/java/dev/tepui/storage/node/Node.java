@@ -22,13 +22,8 @@ import dev.tepui.storage.node.admin.StatusReport;
 import dev.tepui.storage.node.admin.StatusSections;
 import dev.tepui.storage.node.metrics.AccessMetrics;
 import dev.tepui.storage.node.metrics.AntiEntropyMetrics;
-import dev.tepui.storage.node.metrics.ArchiveMetrics;
 import dev.tepui.storage.node.metrics.CertificateMetrics;
-import dev.tepui.storage.node.metrics.DeletedTableCleanup;
-import dev.tepui.storage.node.metrics.DeliveryMetrics;
-import dev.tepui.storage.node.metrics.RegionMetrics;
-import dev.tepui.storage.node.metrics.RequestMetrics;
-import dev.tepui.storage.node.metrics.TableMetrics;
+import dev.tepui.storage.node.metrics.TableScopedMetrics;
 import dev.tepui.storage.node.metrics.TaskMetrics;
 import dev.tepui.storage.node.mounted.CredentialsFile;
 import dev.tepui.storage.node.tls.NodeTls;
@@ -64,8 +59,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A storage node. Wires the components together and starts and stops them in order. It is the only class that depends
- * on the adapters.
+ * A storage node. Wires the components together and starts and stops them in order.
  *
  * <p>Startup order: data directory, store, consensus, router, admin port (probes respond from here on), membership, and
  * the API port once every local replica runs and the catalogue has caught up.
@@ -84,15 +78,10 @@ public final class Node implements AutoCloseable {
     private final ShutdownSequence closing = new ShutdownSequence();
     private final CollectorRegistry metrics = new CollectorRegistry();
     private final CompletableFuture<Void> serving = new CompletableFuture<>();
-    private final TableMetrics tableMetrics = new TableMetrics(metrics);
-    private final ArchiveMetrics archiveMetrics = new ArchiveMetrics(metrics);
-    private final RequestMetrics requestMetrics = new RequestMetrics(metrics, tableMetrics);
-    private final RegionMetrics regionMetrics = new RegionMetrics(metrics);
-    private final DeletedTableCleanup metricsCleanup = new DeletedTableCleanup();
     private final ReadinessLog readinessLog = new ReadinessLog();
     private final NodeScheduler scheduler;
     private final Machine machine;
-    private final DeliveryMetrics deliveryMetrics;
+    private final TableScopedMetrics counters;
     private final ServiceReadiness service;
     private final PeriodicTask refreshing;
     private final NodeTls tls;
@@ -133,7 +122,7 @@ public final class Node implements AutoCloseable {
         this.extension = extension;
         machine = closing.add(adapters).machine();
         scheduler = new NodeScheduler(adapters.timer(), machine);
-        deliveryMetrics = new DeliveryMetrics(metrics, machine::epochMillis);
+        counters = new TableScopedMetrics(metrics, machine::epochMillis);
         service = new ServiceReadiness(scheduler::nowMillis);
         refreshing = PeriodicTask.of("status-refresh", REFRESH_MILLIS, scheduler, this::refresh);
         // Loading the API model takes as long as opening the data, so both run in parallel.
@@ -201,14 +190,14 @@ public final class Node implements AutoCloseable {
         return new BackgroundWork.Parts(
                 pool,
                 runner,
-                sinks.consumers(network.poster(), deliveryMetrics),
-                deliveryMetrics,
-                tableMetrics::expired,
+                sinks.consumers(network.poster(), counters.deliveries(), extension),
+                counters.deliveries(),
+                counters.tables()::expired,
                 objectStores,
                 engines.openScratch(),
                 new AttemptJournal(directory.attempts()),
                 new BackgroundWork.Storage(engines.store(), engines.compactions()),
-                archiveMetrics,
+                counters.archives(),
                 new ImportExportContext(
                         model::join,
                         provisioning,
@@ -219,7 +208,7 @@ public final class Node implements AutoCloseable {
                         regions,
                         provisioning,
                         model.thenApply(TableDefinitionJson::new)::join,
-                        regionMetrics,
+                        counters.regions(),
                         configuration.regions().compareMillis(),
                         configuration.regions().awayMillis()));
     }
@@ -229,7 +218,7 @@ public final class Node implements AutoCloseable {
         extension.attach(new NodeExtension.Host(pool, definitions, scheduler::runNow, work.deliveries()));
         Api.Settings settings = ApiSettings.of(configuration, tls.apiKey(), encryption.isEnabled());
         return new Endpoints(
-                configuration.isStandalone() ? null : adminEndpoint(token, definitions),
+                configuration.ports().admin() == 0 ? null : adminEndpoint(token, definitions),
                 Api.handlers(model, apiParts(extension.decorate(provisioning)), settings),
                 work.regions(),
                 sinks.functions(),
@@ -328,15 +317,15 @@ public final class Node implements AutoCloseable {
         metrics.register(new CertificateMetrics(this::tlsState, machine::epochMillis));
         metrics.register(new TaskMetrics(scheduler::taskHealth));
         metrics.register(new AntiEntropyMetrics(pool.tables()::current));
-        deliveryMetrics.watch(work.deliveries()::statuses, metrics);
-        regionMetrics.watch(this::contacts, work.deliveries()::statuses, machine::epochMillis, metrics);
+        counters.deliveries().watch(work.deliveries()::statuses, metrics);
+        counters.regions().watch(this::contacts, work.deliveries()::statuses, machine::epochMillis, metrics);
     }
 
     private LoadMeter.Sources loadSources(CpuUsage cpus) {
         return new LoadMeter.Sources(
                 cpus,
-                tableMetrics::allReadUnits,
-                tableMetrics::allWriteUnits,
+                counters.tables()::allReadUnits,
+                counters.tables()::allWriteUnits,
                 () -> pool.router().rejected() + ports.rejected(),
                 pool.resourcePressure()::disk);
     }
@@ -411,13 +400,7 @@ public final class Node implements AutoCloseable {
         // Refreshes the local groups, too.
         readinessLog.poll(readiness(), scheduler.nowMillis());
         failures = pool.failures();
-        metricsCleanup.poll(pool.locals().catalogue(), scheduler.nowMillis(), existing -> {
-            requestMetrics.retainTables(existing);
-            tableMetrics.retainTables(existing);
-            deliveryMetrics.retainTables(existing);
-            archiveMetrics.retainTables(existing);
-            regionMetrics.retainTables(existing);
-        });
+        counters.removeDeletedTables(pool.locals().catalogue(), scheduler.nowMillis());
         pool.hotKeys().counters().refresh();
     }
 
@@ -456,8 +439,8 @@ public final class Node implements AutoCloseable {
             await(receivesNoClients);
             await(ports.drain());
         }
-        if (!configuration.isStandalone() && !pool.isFenced()) {
-            // The standalone server keeps its archives on its own disk, and a fenced member's data is obsolete.
+        if (extension.archivesAtShutdown() && !pool.isFenced()) {
+            // A fenced member's data is obsolete.
             await(work.finalArchiving().awaitArchived());
         }
         ports.closeToRegions();
@@ -474,12 +457,12 @@ public final class Node implements AutoCloseable {
         @Override
         public void responded(String operation, String table, String result, long nanos) {
             service.recordRequest(TimeUnit.NANOSECONDS.toMillis(nanos));
-            requestMetrics.responded(operation, table, result, nanos);
+            counters.requests().responded(operation, table, result, nanos);
         }
 
         @Override
         public TableUsageObserver usage() {
-            return requestMetrics.usage();
+            return counters.requests().usage();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
+import dev.tepui.storage.background.sink.destination.Destination;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.placement.Groups;
@@ -44,6 +45,16 @@ public interface NodeExtension {
     /** Returns the capacity limits that API requests are subject to. */
     default TableCapacities decorate(TableCapacities capacities) {
         return capacities;
+    }
+
+    /** Returns the destinations of function sinks. */
+    default Destination.Factory decorateFunctions(Destination.Factory functions) {
+        return functions;
+    }
+
+    /** Whether a stopping node waits until its last writes are in the object store. */
+    default boolean archivesAtShutdown() {
+        return true;
     }
 
     /** Returns what the API does differently. */

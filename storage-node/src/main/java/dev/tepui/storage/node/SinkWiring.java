@@ -5,7 +5,6 @@ import dev.tepui.storage.background.sink.Poster;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.background.sink.SinkObserver;
 import dev.tepui.storage.background.sink.destination.Destination;
-import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.background.sink.kafka.KafkaDestinations;
 import dev.tepui.storage.background.sink.lambda.FunctionDestinations;
 import dev.tepui.storage.background.sink.lambda.FunctionDispatcher;
@@ -14,14 +13,10 @@ import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.pool.PoolMember;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** Connects stream sinks to their HTTP, function and Kafka destinations. */
 final class SinkWiring implements AutoCloseable {
-    private static final SendOutcome NOT_SERVED = new SendOutcome.Waiting(
-            "the standalone server does not serve the Lambda Runtime API; use url with format Lambda instead");
-
     private final Configuration configuration;
     private final PoolMember pool;
     private final BackgroundRunner runner;
@@ -47,12 +42,11 @@ final class SinkWiring implements AutoCloseable {
         dispatcher.start();
     }
 
-    SinkConsumers consumers(Poster poster, SinkObserver observer) {
+    SinkConsumers consumers(Poster poster, SinkObserver observer, NodeExtension extension) {
         String region = configuration.region();
         LongSupplier epochMillis = pool.clock()::millisOrZero;
-        Destination.Factory functions = configuration.isStandalone()
-                ? (table, sink) -> (from, changes) -> CompletableFuture.completedFuture(NOT_SERVED)
-                : new FunctionDestinations(dispatcher, tokens, region);
+        Destination.Factory functions =
+                extension.decorateFunctions(new FunctionDestinations(dispatcher, tokens, region));
         Destination.Factory kafka = new KafkaDestinations(runner, credentials, region, epochMillis);
         return new SinkConsumers(new SinkConsumers.Parts(
                 poster,

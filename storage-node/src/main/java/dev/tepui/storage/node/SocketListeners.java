@@ -90,7 +90,7 @@ final class SocketListeners implements Listeners {
     /** A member without this port still passes its batches to the functions that are connected to other members. */
     private CompletionStage<Void> openToFunctions() {
         int port = configuration.ports().lambda();
-        if (port == 0 || configuration.isStandalone()) {
+        if (port == 0) {
             return DONE;
         }
         RuntimeApiServer server = new RuntimeApiServer(endpoints.functions(), configuration.listenAddress(), port);

@@ -1,6 +1,8 @@
 package dev.tepui.storage.node.standalone;
 
 import dev.tepui.storage.api.Api;
+import dev.tepui.storage.background.sink.destination.Destination;
+import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
@@ -77,6 +79,19 @@ final class StandaloneExtension implements NodeExtension {
         return throttling
                 ? table -> new HintingCapacity(capacities.of(table), table.name(), hinted)
                 : TableCapacities.UNLIMITED;
+    }
+
+    @Override
+    public Destination.Factory decorateFunctions(Destination.Factory functions) {
+        SendOutcome notServed = new SendOutcome.Waiting(
+                "the standalone server does not serve the Lambda Runtime API; use url with format Lambda instead");
+        return (table, sink) -> (from, changes) -> CompletableFuture.completedFuture(notServed);
+    }
+
+    /** The archives are on the same disk as the data. */
+    @Override
+    public boolean archivesAtShutdown() {
+        return false;
     }
 
     @Override

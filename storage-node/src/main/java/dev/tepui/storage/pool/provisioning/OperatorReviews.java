@@ -17,18 +17,10 @@ import java.util.concurrent.CompletionStage;
  * permissions.
  */
 public final class OperatorReviews implements AccessReviews, TokenReviews {
-    /** Short, because client requests wait for the call. */
-    private static final long CALL_MILLIS = 3_000;
-
     private final OperatorConnection operator;
     private final long callMillis;
 
-    public OperatorReviews(OperatorConnection operator) {
-        this(operator, CALL_MILLIS);
-    }
-
-    /** Uses a custom timeout, for tests on a busy machine. */
-    OperatorReviews(OperatorConnection operator, long callMillis) {
+    public OperatorReviews(OperatorConnection operator, long callMillis) {
         this.operator = operator;
         this.callMillis = callMillis;
     }

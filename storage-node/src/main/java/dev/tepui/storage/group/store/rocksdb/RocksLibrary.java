@@ -6,8 +6,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.util.Environment;
 
-/** Loads RocksDB's native library for processes that start often on one machine. */
+/** Loads RocksDB's native library. */
 public final class RocksLibrary {
     private RocksLibrary() {}
 
@@ -16,6 +17,14 @@ public final class RocksLibrary {
      * itself leaves its copy behind when the JVM halts or is killed.
      */
     public static void loadWithoutLeftovers() {
+        try {
+            System.loadLibrary(Environment.getJniLibraryName("rocksdb"));
+        } catch (UnsatisfiedLinkError notInstalled) {
+            loadTemporaryCopy();
+        }
+    }
+
+    private static void loadTemporaryCopy() {
         try {
             Path directory = Files.createTempDirectory("tepui-native-");
             try {
