@@ -78,6 +78,7 @@
     <jib.build.plan.version>0.4.0</jib.build.plan.version>
     <jib.version>0.28.1</jib.version>
     <jgrapht.version>1.5.3</jgrapht.version>
+    <record-builder.version>52</record-builder.version>
     <jmh.version>1.37</jmh.version>
     <jraft.version>1.4.1</jraft.version>
     <json.schema.validator.version>3.0.9</json.schema.validator.version>

@@ -26,6 +26,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- Only annotations, which the compiler discards. -->
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
       <version>${vertx.version}</version>
@@ -367,6 +374,15 @@
               <excludes>
                 <exclude>${vector.instructions}</exclude>
               </excludes>
+              <!-- RecordBuilder writes the methods that copy a record with one component changed. -->
+              <proc>full</proc>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>io.soabase.record-builder</groupId>
+                  <artifactId>record-builder-processor</artifactId>
+                  <version>${record-builder.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
           <execution>

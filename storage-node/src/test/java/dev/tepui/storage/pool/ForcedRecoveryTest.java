@@ -227,7 +227,7 @@ class ForcedRecoveryTest {
                 List.of(),
                 TableDefinition.BillingMode.PAY_PER_REQUEST,
                 null,
-                new TableDefinition.Options(false, null, null, List.of(), null, null, null, null));
+                TableDefinition.Options.NONE);
         Command declare = new Command.DeclareTable(definition, "resource", "id of " + name, 1);
         return ((Reply.TableIs) write(Replica.CATALOGUE, declare)).table();
     }

@@ -74,7 +74,7 @@ class LocalVectorsTest {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         List<TableIndex> indexes = Stream.of(numbers)
                 .map(number -> new TableIndex(index(number), number, TableIndex.Status.ACTIVE))
                 .toList();

@@ -100,7 +100,7 @@ public final class MemoryTables implements Tables {
             return rejected(
                     Reply.Rejected.Kind.RESOURCE_IN_USE, "Table is not the one to be taken over: " + definition.name());
         }
-        put(table.ownedBy(resource));
+        put(table.withResource(resource));
         return declare(definition, sinks, resource);
     }
 
@@ -145,7 +145,7 @@ public final class MemoryTables implements Tables {
         if (table == null || resource != null && !resource.equals(table.resource())) {
             return notFound(name);
         }
-        Table deleting = table.with(Table.Status.DELETING);
+        Table deleting = table.withStatus(Table.Status.DELETING);
         put(deleting);
         return CompletableFuture.completedFuture(new Reply.TableIs(deleting));
     }

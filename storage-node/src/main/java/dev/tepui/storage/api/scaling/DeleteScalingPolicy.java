@@ -23,7 +23,7 @@ final class DeleteScalingPolicy implements Operation {
                                 "No scaling policy found for " + TargetName.of(call.request()) + ", policy name: "
                                         + name);
                     }
-                    return target.with(null);
+                    return target.withPolicy(null);
                 })
                 .thenApply(changed -> Targets.NOTHING);
     }

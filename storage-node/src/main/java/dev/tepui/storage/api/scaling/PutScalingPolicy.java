@@ -31,7 +31,7 @@ final class PutScalingPolicy implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        return targets.change(call, target -> target.with(policy(call.request(), target)))
+        return targets.change(call, target -> target.withPolicy(policy(call.request(), target)))
                 .thenApply(target -> out -> {
                     out.beginObject().member("PolicyARN", arns.ofPolicy(target));
                     arns.writeAlarms(out, target);

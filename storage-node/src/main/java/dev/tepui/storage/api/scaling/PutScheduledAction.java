@@ -49,7 +49,7 @@ final class PutScheduledAction implements Operation {
         }
         SortedMap<String, ScheduledAction> actions = new TreeMap<>(target.actions());
         // Runs that the old schedule missed, or that would be overdue under the new one, are not made up.
-        actions.put(name, before == null ? action : action.doneAt(targets.now()));
+        actions.put(name, before == null ? action : action.withDoneAtMillis(targets.now()));
         return target.withActions(Collections.unmodifiableSortedMap(actions));
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.model.catalogue;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
 
@@ -21,6 +22,7 @@ import java.util.Locale;
  * @param resource UID of the Kubernetes resource that owns it, or null
  * @param window the earlier recovery points that a SYSTEM backup retains; null if it has only {@code atMillis}
  */
+@RecordBuilder
 public record Backup(
         String id,
         String name,
@@ -34,7 +36,8 @@ public record Backup(
         long items,
         long bytes,
         String resource,
-        RecoveryWindow window) {
+        RecoveryWindow window)
+        implements BackupBuilder.With {
     private static final long DAY_MILLIS = 86_400_000;
 
     /** Who made it. Names are DynamoDB's. */
@@ -100,7 +103,7 @@ public record Backup(
                 table.name() + "$DeletedTableBackup",
                 Type.SYSTEM,
                 Status.AVAILABLE,
-                table.with(Table.Status.ACTIVE),
+                table.withStatus(Table.Status.ACTIVE),
                 archive,
                 lastMillis,
                 lastMillis,
@@ -113,18 +116,18 @@ public record Backup(
 
     /** The same backup with that item count and size. */
     public Backup withSize(long itemCount, long sizeBytes) {
-        return with(archive, itemCount, sizeBytes, resource, window);
+        return withItems(itemCount).withBytes(sizeBytes);
     }
 
     /** The same backup without an owning resource. */
     public Backup withoutOwner() {
-        return with(archive, items, bytes, null, window);
+        return withResource(null);
     }
 
     /** The backup as a pool of that version may store it: members of earlier versions cannot read all its fields. */
     public Backup storableIn(int poolVersion) {
         RecoveryWindow storable = PoolFeature.DISASTER_RECOVERY.isIn(poolVersion) ? window : null;
-        Backup readable = with(archive.storableIn(poolVersion), items, bytes, resource, storable);
+        Backup readable = withArchive(archive.storableIn(poolVersion)).withWindow(storable);
         return status == Status.DAMAGED && !PoolFeature.DAMAGED_BACKUPS.isIn(poolVersion)
                 ? readable.marked(false)
                 : readable;
@@ -132,38 +135,7 @@ public record Backup(
 
     /** The same completed backup as DAMAGED or as AVAILABLE. */
     public Backup marked(boolean isDamaged) {
-        Status found = isDamaged ? Status.DAMAGED : Status.AVAILABLE;
-        return new Backup(
-                id,
-                name,
-                type,
-                found,
-                table,
-                archive,
-                createdAtMillis,
-                atMillis,
-                expiresAtMillis,
-                items,
-                bytes,
-                resource,
-                window);
-    }
-
-    private Backup with(Archive files, long itemCount, long sizeBytes, String owner, RecoveryWindow earlier) {
-        return new Backup(
-                id,
-                name,
-                type,
-                status,
-                table,
-                files,
-                createdAtMillis,
-                atMillis,
-                expiresAtMillis,
-                itemCount,
-                sizeBytes,
-                owner,
-                earlier);
+        return withStatus(isDamaged ? Status.DAMAGED : Status.AVAILABLE);
     }
 
     /** The first recovery point that the backup retains. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.catalogue;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param failure why it has FAILED, or why it is stalled while RUNNING; otherwise null
  * @param crashes the attempts at parts during which a member's process died
  */
+@RecordBuilder
 public record Job(
         String id,
         Work work,
@@ -30,7 +32,8 @@ public record Job(
         long endedAtMillis,
         Counts counts,
         Failure failure,
-        List<Attempt> crashes) {
+        List<Attempt> crashes)
+        implements JobBuilder.With {
     /** A job during which no member has crashed. */
     public Job(
             String id,
@@ -113,7 +116,7 @@ public record Job(
             case Export export -> export;
             case BulkPut put -> put;
         };
-        return new Job(id, filling, parts, done, status, beganAtMillis, endedAtMillis, counts, failure, crashes);
+        return withWork(filling);
     }
 
     /** Why the job's parts must end early; null if they need not. Only a bulk put stops in this orderly way. */
@@ -133,8 +136,7 @@ public record Job(
         if (status != Status.RUNNING || !(work instanceof BulkPut put)) {
             return this;
         }
-        Work changed = put.with(change.apply(put.progress()));
-        return new Job(id, changed, parts, done, status, beganAtMillis, endedAtMillis, counts, failure, crashes);
+        return withWork(put.with(change.apply(put.progress())));
     }
 
     /** Returns this job with a checkpoint. A part that advances is neither stalled nor in a crash loop. */
@@ -145,7 +147,7 @@ public record Job(
         }
         List<Attempt> others =
                 crashes.stream().filter(crash -> crash.part() != part).toList();
-        return new Job(id, next.work, parts, done, status, beganAtMillis, endedAtMillis, counts, null, others);
+        return next.withFailure(null).withCrashes(others);
     }
 
     /** Returns this job with a part marked as finished. A part that was already finished changes nothing. */
@@ -155,24 +157,12 @@ public record Job(
         }
         SortedSet<Integer> all = new TreeSet<>(done);
         all.add(part);
-        return new Job(
-                id,
-                work,
-                parts,
-                Collections.unmodifiableSortedSet(all),
-                status,
-                beganAtMillis,
-                endedAtMillis,
-                counts.plus(moved),
-                failure,
-                crashes);
+        return withDone(Collections.unmodifiableSortedSet(all)).withCounts(counts.plus(moved));
     }
 
     /** Returns this job with the reason why it is stalled, or with none for null. An ended job is unchanged. */
     public Job withStallReason(Failure failureOrNull) {
-        return status == Status.RUNNING
-                ? new Job(id, work, parts, done, status, beganAtMillis, endedAtMillis, counts, failureOrNull, crashes)
-                : this;
+        return status == Status.RUNNING ? withFailure(failureOrNull) : this;
     }
 
     /** The same job after a crash; a crash that is recorded already, or that follows the end, changes nothing. */
@@ -181,24 +171,16 @@ public record Job(
             return this;
         }
         List<Attempt> all = Stream.concat(crashes.stream(), Stream.of(attempt)).toList();
-        return new Job(id, work, parts, done, status, beganAtMillis, endedAtMillis, counts, failure, all);
+        return withCrashes(all);
     }
 
     /** Returns this job as ended. A stopped job fails in any case. A job that has already ended is unchanged. */
     public Job ended(Failure failureOrNull, long nowMillis) {
         Failure reason = failureOrNull == null ? stopReason() : failureOrNull;
         return status == Status.RUNNING
-                ? new Job(
-                        id,
-                        work,
-                        parts,
-                        done,
-                        reason == null ? Status.COMPLETED : Status.FAILED,
-                        beganAtMillis,
-                        nowMillis,
-                        counts,
-                        reason,
-                        crashes)
+                ? withStatus(reason == null ? Status.COMPLETED : Status.FAILED)
+                        .withEndedAtMillis(nowMillis)
+                        .withFailure(reason)
                 : this;
     }
 

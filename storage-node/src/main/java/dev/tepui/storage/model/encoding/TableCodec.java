@@ -136,7 +136,7 @@ public final class TableCodec {
         }
         in.getByte();
         Generation generation = GenerationCodec.get(in);
-        return getWithoutGeneration(in).with(generation);
+        return getWithoutGeneration(in).withGeneration(generation);
     }
 
     private static Table getWithoutGeneration(BinaryReader in) {

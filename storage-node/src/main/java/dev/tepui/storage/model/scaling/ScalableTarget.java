@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.scaling;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param declared the range that the Table resource declares; null if it declares none and the target was created in
  *     another way
  */
+@RecordBuilder
 public record ScalableTarget(
         ScalableDimension of,
         String id,
@@ -34,7 +36,8 @@ public record ScalableTarget(
         SortedMap<String, ScheduledAction> actions,
         SortedMap<String, String> tags,
         List<Activity> activities,
-        Declared declared) {
+        Declared declared)
+        implements ScalableTargetBuilder.With {
     /** The number of activities kept per target. */
     public static final int ACTIVITIES_MAX = 20;
 
@@ -89,6 +92,7 @@ public record ScalableTarget(
      * @param doneAtMillis the time up to which scheduled runs are ignored: that of the last run or of the last change
      *     to the action; 0 initially
      */
+    @RecordBuilder
     public record ScheduledAction(
             String name,
             String id,
@@ -99,22 +103,8 @@ public record ScalableTarget(
             long minUnits,
             long maxUnits,
             long createdAtMillis,
-            long doneAtMillis) {
-        /** Returns a copy that ignores all scheduled runs up to the given time. */
-        public ScheduledAction doneAt(long atMillis) {
-            return new ScheduledAction(
-                    name,
-                    id,
-                    schedule,
-                    timezone,
-                    startMillis,
-                    endMillis,
-                    minUnits,
-                    maxUnits,
-                    createdAtMillis,
-                    atMillis);
-        }
-    }
+            long doneAtMillis)
+            implements ScalableTargetScheduledActionBuilder.With {}
 
     /**
      * A scaling activity: the record of one scaling attempt.
@@ -177,34 +167,7 @@ public record ScalableTarget(
 
     /** Returns a copy with other bounds and another suspension state. */
     public ScalableTarget with(long newMinUnits, long newMaxUnits, Suspended newlySuspended) {
-        return new ScalableTarget(
-                of,
-                id,
-                newMinUnits,
-                newMaxUnits,
-                newlySuspended,
-                createdAtMillis,
-                policy,
-                actions,
-                tags,
-                activities,
-                declared);
-    }
-
-    /** Returns a copy with another policy, or with none if it is null. */
-    public ScalableTarget with(Policy newPolicy) {
-        return new ScalableTarget(
-                of, id, minUnits, maxUnits, suspended, createdAtMillis, newPolicy, actions, tags, activities, declared);
-    }
-
-    public ScalableTarget withActions(SortedMap<String, ScheduledAction> newActions) {
-        return new ScalableTarget(
-                of, id, minUnits, maxUnits, suspended, createdAtMillis, policy, newActions, tags, activities, declared);
-    }
-
-    public ScalableTarget withTags(SortedMap<String, String> newTags) {
-        return new ScalableTarget(
-                of, id, minUnits, maxUnits, suspended, createdAtMillis, policy, actions, newTags, activities, declared);
+        return withMinUnits(newMinUnits).withMaxUnits(newMaxUnits).withSuspended(newlySuspended);
     }
 
     /**
@@ -214,18 +177,10 @@ public record ScalableTarget(
     public ScalableTarget declaredAs(ScalableTarget wanted) {
         return wanted.declared.equals(declared)
                 ? this
-                : new ScalableTarget(
-                        of,
-                        id,
-                        wanted.minUnits,
-                        wanted.maxUnits,
-                        suspended,
-                        createdAtMillis,
-                        wanted.policy,
-                        actions,
-                        tags,
-                        activities,
-                        wanted.declared);
+                : withMinUnits(wanted.minUnits)
+                        .withMaxUnits(wanted.maxUnits)
+                        .withPolicy(wanted.policy)
+                        .withDeclared(wanted.declared);
     }
 
     /** Returns a copy with the activity recorded. */
@@ -233,8 +188,7 @@ public record ScalableTarget(
         List<Activity> latest = Stream.concat(Stream.of(activity), activities.stream())
                 .limit(ACTIVITIES_MAX)
                 .toList();
-        return new ScalableTarget(
-                of, id, minUnits, maxUnits, suspended, createdAtMillis, policy, actions, tags, latest, declared);
+        return withActivities(latest);
     }
 
     /**
@@ -245,7 +199,7 @@ public record ScalableTarget(
      */
     public ScalableTarget after(ScheduledAction action, long atMillis) {
         SortedMap<String, ScheduledAction> passed = new TreeMap<>(actions);
-        passed.put(action.name(), action.doneAt(atMillis));
+        passed.put(action.name(), action.withDoneAtMillis(atMillis));
         ScalableTarget after = withActions(Collections.unmodifiableSortedMap(passed));
         if (suspended.scheduled()) {
             return after;

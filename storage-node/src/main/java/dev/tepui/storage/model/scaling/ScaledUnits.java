@@ -52,23 +52,12 @@ public record ScaledUnits(Function<ScalableDimension, ScalableTarget> targets) {
      * @param wanted the definition that the declaration alone would produce
      */
     public TableDefinition preserveScaled(TableDefinition present, TableDefinition wanted) {
-        return new TableDefinition(
-                wanted.name(),
-                wanted.attributes(),
-                wanted.keySchema(),
-                wanted.localIndexes(),
-                wanted.globalIndexes().stream()
-                        .map(index -> new GlobalIndex(
-                                index.name(),
-                                index.keySchema(),
-                                index.projection(),
-                                preserveScaled(present, index.name(), index.provisionedThroughput()),
-                                index.onDemandThroughput(),
-                                index.warmThroughput()))
-                        .toList(),
-                wanted.billingMode(),
-                preserveScaled(present, null, wanted.provisionedThroughput()),
-                wanted.options());
+        List<GlobalIndex> indexes = wanted.globalIndexes().stream()
+                .map(index -> index.withProvisionedThroughput(
+                        preserveScaled(present, index.name(), index.provisionedThroughput())))
+                .toList();
+        return wanted.withGlobalIndexes(indexes)
+                .withProvisionedThroughput(preserveScaled(present, null, wanted.provisionedThroughput()));
     }
 
     /** Returns the resulting throughput of the table or of one index. */

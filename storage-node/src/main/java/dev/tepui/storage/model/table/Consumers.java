@@ -4,6 +4,7 @@ import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.region.VersioningSettings;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param version a counter that increases whenever a consumer is added or removed
  * @param migration the live migration, whose gate reaches the groups together with the captures; null if there is none
  */
+@RecordBuilder
 public record Consumers(
         long version,
         Streams streams,
@@ -23,7 +25,8 @@ public record Consumers(
         StreamSinks sinks,
         TableArchives archives,
         TableReplicas replicas,
-        Migration migration) {
+        Migration migration)
+        implements ConsumersBuilder.With {
     /** No consumers. */
     public static final Consumers NONE = new Consumers(0, Streams.NONE, GlobalIndexes.NONE, StreamSinks.NONE);
 
@@ -60,25 +63,25 @@ public record Consumers(
         Streams streamsAfter = streams.withDesired(definition.streamViewType(), nowMillis);
         GlobalIndexes indexesAfter = indexes.withDesired(definition.placedIndexes(), nextNumber);
         boolean same = streamsAfter.equals(streams) && indexes.matchDesired(definition.placedIndexes());
-        return new Consumers(
-                same ? version : version + 1, streamsAfter, indexesAfter, sinks, archives, replicas, migration);
+        return withVersion(same ? version : version + 1)
+                .withStreams(streamsAfter)
+                .withIndexes(indexesAfter);
     }
 
     /** Returns the consumers with exactly these sinks. An existing sink continues from its current position. */
     Consumers withDesiredSinks(List<StreamSink> wanted) {
         StreamSinks after = sinks.withDesired(wanted, version + 1);
-        return new Consumers(
-                after.areSettled() ? version : version + 1, streams, indexes, after, archives, replicas, migration);
+        return withVersion(after.areSettled() ? version : version + 1).withSinks(after);
     }
 
     /** Returns the consumers with an additional archive. */
     Consumers archivedAs(String archive) {
-        return new Consumers(version + 1, streams, indexes, sinks, archives.with(archive), replicas, migration);
+        return withVersion(version + 1).withArchives(archives.with(archive));
     }
 
     /** Returns the consumers with an archive being stopped. */
     Consumers notArchivedAs(String archive) {
-        return new Consumers(version + 1, streams, indexes, sinks, archives.without(archive), replicas, migration);
+        return withVersion(version + 1).withArchives(archives.without(archive));
     }
 
     /** Returns the consumers after all groups have been informed of {@code settledVersion}. */
@@ -97,40 +100,28 @@ public record Consumers(
 
     /** Returns the consumers without the given streams, which have no readable records left. */
     Consumers withoutStreams(Set<String> labels) {
-        return new Consumers(version, streams.without(labels), indexes, sinks, archives, replicas, migration);
+        return withStreams(streams.without(labels));
     }
 
     /** Returns the consumers after an index has been backfilled or dropped. */
     Consumers withIndexFinished(int number) {
-        return new Consumers(version, streams, indexes.finished(number), sinks, archives, replicas, migration);
+        return withIndexes(indexes.finished(number));
     }
 
     /** Returns the consumers with an updated state of the replica regions. */
     Consumers with(TableReplicas changed) {
         boolean news = changed.needPropagationAfter(replicas);
-        return new Consumers(
-                news ? version + 1 : version,
-                streams,
-                indexes,
-                sinks,
-                archives,
-                changed.settled(!news && replicas.isSettled()),
-                migration);
+        return withVersion(news ? version + 1 : version).withReplicas(changed.settled(!news && replicas.isSettled()));
     }
 
     /** Returns the consumers with another state of the migration. Groups have no gate by the time it becomes null. */
-    Consumers withMigration(Migration changedOrNull) {
+    Consumers afterMigrationChange(Migration changedOrNull) {
         boolean news = changedOrNull != null && changedOrNull.needsPropagationAfter(migration);
-        return new Consumers(
-                news ? version + 1 : version,
-                streams,
-                indexes,
-                new StreamSinks(sinks.all().stream()
-                        .map(sink -> startedBy(changedOrNull, sink))
-                        .toList()),
-                archives,
-                replicas,
-                changedOrNull == null ? null : changedOrNull.settled(!news && migration.settled()));
+        List<TableSink> started =
+                sinks.all().stream().map(sink -> startedBy(changedOrNull, sink)).toList();
+        return withVersion(news ? version + 1 : version)
+                .withSinks(new StreamSinks(started))
+                .withMigration(changedOrNull == null ? null : changedOrNull.settled(!news && migration.settled()));
     }
 
     /** A deferred sink starts under a new capture name, because a forced recovery may have closed the former one. */

@@ -20,7 +20,7 @@ public final class Generations {
     public static Table stage(Table current, Generation.Restore restore, int number, String id, long nowMillis) {
         TableDefinition definition = withoutExpiry(current.definition(), null, null);
         return new Table(number, id, definition, Table.Status.CREATING, null, nowMillis)
-                .with(new Generation(Phase.STAGED, restore, current.id(), 0));
+                .withGeneration(new Generation(Phase.STAGED, restore, current.id(), 0));
     }
 
     /** Whether a staged generation has its items in all regions. */
@@ -113,7 +113,7 @@ public final class Generations {
         for (TableReplica replica : replicas.all()) {
             replicas = replicas.without(replica.region());
         }
-        return retired.with(replicas).with(Generation.of(Phase.REPLACED));
+        return retired.with(replicas).withGeneration(Generation.of(Phase.REPLACED));
     }
 
     /** A sealed table cannot be read to backfill an index. */
@@ -123,14 +123,16 @@ public final class Generations {
         TableDefinition present = table.definition();
         List<VectorIndex> vectors =
                 present.vectorIndexes().stream().filter(isActive).toList();
-        return present.with(present.globalIndexes().stream().filter(isActive).toList(), present.options())
+        return present.withGlobalIndexes(
+                        present.globalIndexes().stream().filter(isActive).toList())
                 .withVectorIndexes(vectors.isEmpty() ? null : vectors);
     }
 
     /** A replaced generation whose backup exists: it needs neither its archive nor its indexes any longer. */
     public static Table endArchive(Table replaced, long nowMillis) {
-        Options options = new Options(false, null, null, List.of(), null, null, null, NOT_ARCHIVED);
-        return withoutNewIndexes(replaced, replaced.definition().with(List.of(), options), nowMillis);
+        Options options = Options.NONE.withContinuousBackups(NOT_ARCHIVED);
+        return withoutNewIndexes(
+                replaced, replaced.definition().withGlobalIndexes(List.of()).withOptions(options), nowMillis);
     }
 
     /** Applies a definition that adds no index, and therefore takes no table numbers. */
@@ -141,20 +143,9 @@ public final class Generations {
     private static TableDefinition withoutExpiry(
             TableDefinition definition, StreamSpecification stream, ContinuousBackupsSpecification backups) {
         Options options = definition.options();
-        return definition.with(
-                definition.globalIndexes(),
-                new Options(
-                        options.deletionProtection(),
-                        options.tableClass(),
-                        options.onDemandThroughput(),
-                        options.tags(),
-                        options.warmThroughput(),
-                        stream,
-                        null,
-                        backups,
-                        options.policies(),
-                        options.replicas(),
-                        options.vectorIndexes(),
-                        null));
+        return definition.withOptions(options.withStream(stream)
+                .withTimeToLive(null)
+                .withContinuousBackups(backups)
+                .withInsights(null));
     }
 }

@@ -1,7 +1,6 @@
 package dev.tepui.storage.model.table;
 
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
-import dev.tepui.storage.model.table.TableDefinition.Options;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -72,21 +71,6 @@ public final class InsightsSettings {
 
     /** Returns a copy with other settings; null leaves them unspecified. */
     public static TableDefinition replace(TableDefinition table, List<InsightsSetting> settingsOrNull) {
-        Options options = table.options();
-        return table.with(
-                table.globalIndexes(),
-                new Options(
-                        options.deletionProtection(),
-                        options.tableClass(),
-                        options.onDemandThroughput(),
-                        options.tags(),
-                        options.warmThroughput(),
-                        options.stream(),
-                        options.timeToLive(),
-                        options.continuousBackups(),
-                        options.policies(),
-                        options.replicas(),
-                        options.vectorIndexes(),
-                        settingsOrNull));
+        return table.withOptions(table.options().withInsights(settingsOrNull));
     }
 }

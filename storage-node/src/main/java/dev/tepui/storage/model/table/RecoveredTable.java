@@ -30,18 +30,9 @@ public final class RecoveredTable {
                 before.migration() == null ? null : before.migration().recovered(version));
         TimeToLive expiry = table.timeToLive();
         TimeToLive.Status status = expiry.desiredAttribute() == null ? expiry.status() : TimeToLive.Status.ENABLING;
-        return new Table(
-                table.number(),
-                table.id(),
-                table.definition(),
-                isStaged ? Table.Status.DELETING : table.status(),
-                table.resource(),
-                table.createdAtMillis(),
-                table.history(),
-                consumers,
-                isSealed ? expiry : new TimeToLive(version, status, expiry.attribute()),
-                table.continuousBackups(),
-                table.generation());
+        return table.withStatus(isStaged ? Table.Status.DELETING : table.status())
+                .withConsumers(consumers)
+                .withTimeToLive(isSealed ? expiry : new TimeToLive(version, status, expiry.attribute()));
     }
 
     /** How many table numbers {@link #of} takes. */
@@ -51,7 +42,7 @@ public final class RecoveredTable {
 
     /** A table that a group has dropped already. Its deletion must not wait for an archive that cannot advance. */
     public static Table deleted(Table table) {
-        return table.with(ContinuousBackups.NONE, TableArchives.NONE).with(Table.Status.DELETING);
+        return table.with(ContinuousBackups.NONE, TableArchives.NONE).withStatus(Table.Status.DELETING);
     }
 
     private static GlobalIndexes renumbered(GlobalIndexes indexes, int nextNumber) {

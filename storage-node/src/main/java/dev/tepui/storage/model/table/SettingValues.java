@@ -108,14 +108,10 @@ final class SettingValues {
                 }
             }
         }
-        Options options = new Options(
-                false,
-                ((TableClass) values.get(TABLE_CLASS)).name(),
-                capacity.onDemand(),
-                List.of(),
-                null,
-                null,
-                values.get(TIME_TO_LIVE) instanceof Expiry(var specification) ? specification : null);
+        Options options = Options.NONE
+                .withTableClass(((TableClass) values.get(TABLE_CLASS)).name())
+                .withOnDemandThroughput(capacity.onDemand())
+                .withTimeToLive(values.get(TIME_TO_LIVE) instanceof Expiry(var specification) ? specification : null);
         TableDefinition table = new TableDefinition(
                         keys.name(),
                         List.copyOf(attributes),

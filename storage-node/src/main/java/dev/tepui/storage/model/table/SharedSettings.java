@@ -29,13 +29,8 @@ public record SharedSettings(TableDefinition definition) {
     /** Extracts the shared settings of an existing table. */
     public static SharedSettings of(TableDefinition table) {
         List<GlobalIndex> indexes = table.globalIndexes().stream()
-                .map(index -> new GlobalIndex(
-                        index.name(),
-                        index.keySchema(),
-                        index.projection(),
-                        index.provisionedThroughput(),
-                        maxima(index.onDemandThroughput()),
-                        null))
+                .map(index -> index.withOnDemandThroughput(maxima(index.onDemandThroughput()))
+                        .withWarmThroughput(null))
                 .toList();
         Options options = table.options();
         return of(
@@ -65,14 +60,10 @@ public record SharedSettings(TableDefinition definition) {
                 indexes.stream().sorted(Comparator.comparing(GlobalIndex::name)).toList(),
                 capacity.billingMode(),
                 capacity.provisionedThroughput(),
-                new Options(
-                        false,
-                        tableClass,
-                        maxima(capacity.options().onDemandThroughput()),
-                        List.of(),
-                        null,
-                        null,
-                        timeToLive));
+                Options.NONE
+                        .withTableClass(tableClass)
+                        .withOnDemandThroughput(maxima(capacity.options().onDemandThroughput()))
+                        .withTimeToLive(timeToLive));
         TableDefinition plain = global.withVectorIndexes(plain(keys.options().vectorIndexes()));
         return new SharedSettings(plain.withAttributes(plain.attributesFor(plain.placedIndexes(), List.of()).stream()
                 .sorted(Comparator.comparing(AttributeDefinition::name))

@@ -1,6 +1,7 @@
 package dev.tepui.storage.model.table;
 
 import dev.tepui.storage.model.migration.Migration;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param continuousBackups its point-in-time recovery state
  * @param generation its role in a restore in place
  */
+@RecordBuilder
 public record Table(
         int number,
         String id,
@@ -31,7 +33,8 @@ public record Table(
         Consumers consumers,
         TimeToLive timeToLive,
         ContinuousBackups continuousBackups,
-        Generation generation) {
+        Generation generation)
+        implements TableBuilder.With {
     /** The DynamoDB table statuses that can occur here. */
     public enum Status {
         /** Declared but not ready for items, because not all groups capture changes for its consumers yet. */
@@ -150,52 +153,26 @@ public record Table(
 
     /** Returns a copy with an additional archive. */
     public Table archivedAs(String archive) {
-        return with(consumers.archivedAs(archive));
+        return activatedWith(consumers.archivedAs(archive));
     }
 
     /** Returns a copy with an archive being stopped. */
     public Table notArchivedAs(String archive) {
-        return with(consumers.notArchivedAs(archive));
+        return activatedWith(consumers.notArchivedAs(archive));
     }
 
     /** Returns a copy whose continuous backups restart from scratch, discarding the existing archive. */
     public Table withBackupsRestarted(long nowMillis) {
         ContinuousBackups fromScratch = continuousBackups.restarted(nowMillis);
-        return new Table(
-                number,
-                id,
-                definition,
-                status,
-                resource,
-                createdAtMillis,
-                history,
-                archived(consumers, continuousBackups, fromScratch),
-                timeToLive,
-                fromScratch,
-                generation);
-    }
-
-    /** Returns a copy that another resource owns. */
-    public Table ownedBy(String owner) {
-        return new Table(
-                number,
-                id,
-                definition,
-                status,
-                owner,
-                createdAtMillis,
-                history,
-                consumers,
-                timeToLive,
-                continuousBackups,
-                generation);
+        return withConsumers(archived(consumers, continuousBackups, fromScratch))
+                .withContinuousBackups(fromScratch);
     }
 
     /** Returns a copy with exactly these sinks. */
     public Table withSinks(List<StreamSink> sinks) {
         List<StreamSink> present =
                 consumers.sinks().wanted().stream().map(TableSink::sink).toList();
-        return sinks.equals(present) ? this : with(consumers.withDesiredSinks(sinks));
+        return sinks.equals(present) ? this : activatedWith(consumers.withDesiredSinks(sinks));
     }
 
     /** Returns how many table numbers the new global secondary and vector indexes of a definition need. */
@@ -215,42 +192,7 @@ public record Table(
 
     /** Returns a copy with other continuous backups and archives. */
     public Table with(ContinuousBackups backups, TableArchives archives) {
-        Consumers archived = new Consumers(
-                consumers.version(),
-                consumers.streams(),
-                consumers.indexes(),
-                consumers.sinks(),
-                archives,
-                consumers.replicas(),
-                migration());
-        return new Table(
-                number,
-                id,
-                definition,
-                status,
-                resource,
-                createdAtMillis,
-                history,
-                archived,
-                timeToLive,
-                backups,
-                generation);
-    }
-
-    /** Returns a copy at another step of a restore in place. */
-    public Table with(Generation changed) {
-        return new Table(
-                number,
-                id,
-                definition,
-                status,
-                resource,
-                createdAtMillis,
-                history,
-                consumers,
-                timeToLive,
-                continuousBackups,
-                changed);
+        return withConsumers(consumers.withArchives(archives)).withContinuousBackups(backups);
     }
 
     /** Whether both are generations of one table. The switch of a restore in place keeps the creation time. */
@@ -258,37 +200,13 @@ public record Table(
         return name().equals(other.name()) && createdAtMillis == other.createdAtMillis;
     }
 
-    public Table with(Status changed) {
-        return new Table(
-                number,
-                id,
-                definition,
-                changed,
-                resource,
-                createdAtMillis,
-                history,
-                consumers,
-                timeToLive,
-                continuousBackups,
-                generation);
-    }
-
     /**
      * Returns this new table in the LOADING status, for a restore or import. Its consumers get a non-zero version, so
      * that groups which know that version know that clients may write.
      */
     public Table loading() {
-        Consumers known = consumers.version() > 0
-                ? consumers
-                : new Consumers(
-                        1,
-                        consumers.streams(),
-                        consumers.indexes(),
-                        consumers.sinks(),
-                        consumers.archives(),
-                        consumers.replicas(),
-                        migration());
-        return with(Status.LOADING).with(known);
+        Consumers known = consumers.version() > 0 ? consumers : consumers.withVersion(1);
+        return withStatus(Status.LOADING).activatedWith(known);
     }
 
     /**
@@ -296,58 +214,33 @@ public record Table(
      * informed of its consumers; from then on they reject initial items, which could overwrite client writes.
      */
     public Table withLoadFinished() {
-        return with(Status.CREATING);
+        return withStatus(Status.CREATING);
     }
 
     /** Returns this new table without initial items. It is active immediately if it has no consumers. */
     public Table activatedIfReady() {
-        return with(consumers);
+        return activatedWith(consumers);
     }
 
     /** A new table becomes active as soon as its consumers are complete. */
-    private Table with(Consumers changed) {
-        return new Table(
-                number,
-                id,
-                definition,
-                status == Status.CREATING && changed.areComplete() ? Status.ACTIVE : status,
-                resource,
-                createdAtMillis,
-                history,
-                changed,
-                timeToLive,
-                continuousBackups,
-                generation);
+    private Table activatedWith(Consumers changed) {
+        return withStatus(status == Status.CREATING && changed.areComplete() ? Status.ACTIVE : status)
+                .withConsumers(changed);
     }
 
     /** Returns a copy with the replica region state that the catalogue has stored. */
     public Table withStored(TableReplicas replicas) {
-        Consumers known = new Consumers(
-                consumers.version(),
-                consumers.streams(),
-                consumers.indexes(),
-                consumers.sinks(),
-                consumers.archives(),
-                replicas,
-                migration());
-        return withStoredConsumers(known);
+        return withConsumers(consumers.withReplicas(replicas));
     }
 
     /** Returns a copy with the migration that the catalogue has stored. */
     public Table withStored(Migration migration) {
-        return withStoredConsumers(new Consumers(
-                consumers.version(),
-                consumers.streams(),
-                consumers.indexes(),
-                consumers.sinks(),
-                consumers.archives(),
-                consumers.replicas(),
-                migration));
+        return withConsumers(consumers.withMigration(migration));
     }
 
     /** Returns a copy with another state of its migration, or without one. */
     public Table withMigration(Migration changedOrNull) {
-        return with(consumers.withMigration(changedOrNull));
+        return activatedWith(consumers.afterMigrationChange(changedOrNull));
     }
 
     /** The table's live migration, or null. */
@@ -360,69 +253,36 @@ public record Table(
         return migration() != null && migration().isWriteProtected();
     }
 
-    private Table withStoredConsumers(Consumers known) {
-        return new Table(
-                number,
-                id,
-                definition,
-                status,
-                resource,
-                createdAtMillis,
-                history,
-                known,
-                timeToLive,
-                continuousBackups,
-                generation);
-    }
-
     /** Returns a copy with additional stored indexes. */
     public Table withStored(List<TableIndex> moreIndexes) {
-        Consumers known = new Consumers(
-                consumers.version(),
-                consumers.streams(),
-                new GlobalIndexes(Stream.concat(consumers.indexes().all().stream(), moreIndexes.stream())
-                        .toList()),
-                consumers.sinks(),
-                consumers.archives(),
-                consumers.replicas(),
-                migration());
-        return withStoredConsumers(known);
+        List<TableIndex> all = Stream.concat(consumers.indexes().all().stream(), moreIndexes.stream())
+                .toList();
+        return withConsumers(consumers.withIndexes(new GlobalIndexes(all)));
     }
 
     /** Returns a copy with an updated state of the replica regions. */
     public Table with(TableReplicas replicas) {
-        return with(consumers.with(replicas));
+        return activatedWith(consumers.with(replicas));
     }
 
     /** Returns a copy after all groups have been informed of {@code version} of {@link #consumers}. */
     public Table withConsumersSettled(long version) {
-        return with(consumers.settled(version));
+        return activatedWith(consumers.settled(version));
     }
 
     /** Returns a copy after all groups have fully applied {@code version} of the time to live setting. */
     public Table withTimeToLiveSettled(long version) {
-        return new Table(
-                number,
-                id,
-                definition,
-                status,
-                resource,
-                createdAtMillis,
-                history,
-                consumers,
-                timeToLive.settled(version),
-                continuousBackups,
-                generation);
+        return withTimeToLive(timeToLive.settled(version));
     }
 
     /** Returns a copy without the given streams, which have no readable records left. */
     public Table withoutStreams(Set<String> labels) {
-        return with(consumers.withoutStreams(labels));
+        return activatedWith(consumers.withoutStreams(labels));
     }
 
     /** Returns a copy after a global secondary index has been backfilled or dropped. */
     public Table withIndexFinished(int index) {
-        return with(consumers.withIndexFinished(index));
+        return activatedWith(consumers.withIndexFinished(index));
     }
 
     public Streams streams() {

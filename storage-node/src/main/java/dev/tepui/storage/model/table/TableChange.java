@@ -245,13 +245,8 @@ public record TableChange(
 
     /** Keeps only the kind of index throughput that matches the table's billing mode. */
     private static GlobalIndex fitting(GlobalIndex index, boolean onDemand) {
-        return new GlobalIndex(
-                index.name(),
-                index.keySchema(),
-                index.projection(),
-                onDemand ? null : index.provisionedThroughput(),
-                onDemand ? index.onDemandThroughput() : null,
-                index.warmThroughput());
+        return index.withProvisionedThroughput(onDemand ? null : index.provisionedThroughput())
+                .withOnDemandThroughput(onDemand ? index.onDemandThroughput() : null);
     }
 
     static Throughput merged(Throughput wanted, Throughput present, long otherwise) {

@@ -1,6 +1,7 @@
 package dev.tepui.storage.model.table;
 
 import dev.tepui.storage.model.item.AttributeValue;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param provisionedThroughput the provisioned units; null with PAY_PER_REQUEST
  * @param options the remaining settings
  */
+@RecordBuilder
 public record TableDefinition(
         String name,
         List<AttributeDefinition> attributes,
@@ -28,7 +30,8 @@ public record TableDefinition(
         List<GlobalIndex> globalIndexes,
         BillingMode billingMode,
         Throughput provisionedThroughput,
-        Options options) {
+        Options options)
+        implements TableDefinitionBuilder.With {
 
     /** The maximum number of tags per table. Source: DynamoDB's limits. */
     public static final int TAGS_MAX = 50;
@@ -97,6 +100,7 @@ public record TableDefinition(
      * @param onDemandThroughput the maxima in request units, −1 for no maximum; null when not given
      * @param warmThroughput the requested units per second, 0 if not requested; null when not given
      */
+    @RecordBuilder
     public record GlobalIndex(
             String name,
             List<KeyElement> keySchema,
@@ -104,7 +108,7 @@ public record TableDefinition(
             Throughput provisionedThroughput,
             Throughput onDemandThroughput,
             Throughput warmThroughput)
-            implements IndexDefinition {
+            implements IndexDefinition, TableDefinitionGlobalIndexBuilder.With {
         @Override
         public List<String> definedAttributes() {
             return keySchema.stream().map(KeyElement::attribute).toList();
@@ -184,6 +188,7 @@ public record TableDefinition(
      * @param vectorIndexes null when not given, or if an existing table has none
      * @param insights the Contributor Insights settings; those that a declaration omits stay unchanged; null for none
      */
+    @RecordBuilder
     public record Options(
             boolean deletionProtection,
             String tableClass,
@@ -196,110 +201,11 @@ public record TableDefinition(
             ResourcePolicies policies,
             List<String> replicas,
             List<VectorIndex> vectorIndexes,
-            List<InsightsSetting> insights) {
-        /** Creates options that leave replica regions, vector indexes and Contributor Insights unspecified. */
-        public Options(
-                boolean deletionProtection,
-                String tableClass,
-                Throughput onDemandThroughput,
-                List<Tag> tags,
-                Throughput warmThroughput,
-                StreamSpecification stream,
-                TimeToLiveSpecification timeToLive,
-                ContinuousBackupsSpecification continuousBackups,
-                ResourcePolicies policies) {
-            this(
-                    deletionProtection,
-                    tableClass,
-                    onDemandThroughput,
-                    tags,
-                    warmThroughput,
-                    stream,
-                    timeToLive,
-                    continuousBackups,
-                    policies,
-                    null,
-                    null,
-                    null);
-        }
-
-        private Options with(
-                StreamSpecification otherStream,
-                ContinuousBackupsSpecification otherBackups,
-                ResourcePolicies otherPolicies,
-                List<String> otherReplicas) {
-            return with(otherStream, otherBackups, otherPolicies, otherReplicas, vectorIndexes);
-        }
-
-        private Options with(
-                StreamSpecification otherStream,
-                ContinuousBackupsSpecification otherBackups,
-                ResourcePolicies otherPolicies,
-                List<String> otherReplicas,
-                List<VectorIndex> otherVectors) {
-            return new Options(
-                    deletionProtection,
-                    tableClass,
-                    onDemandThroughput,
-                    tags,
-                    warmThroughput,
-                    otherStream,
-                    timeToLive,
-                    otherBackups,
-                    otherPolicies,
-                    otherReplicas,
-                    otherVectors,
-                    insights);
-        }
-
-        /** Creates options that also leave policies unspecified. */
-        public Options(
-                boolean deletionProtection,
-                String tableClass,
-                Throughput onDemandThroughput,
-                List<Tag> tags,
-                Throughput warmThroughput,
-                StreamSpecification stream,
-                TimeToLiveSpecification timeToLive,
-                ContinuousBackupsSpecification continuousBackups) {
-            this(
-                    deletionProtection,
-                    tableClass,
-                    onDemandThroughput,
-                    tags,
-                    warmThroughput,
-                    stream,
-                    timeToLive,
-                    continuousBackups,
-                    null);
-        }
-
-        /** Creates options that also leave continuous backups unspecified. */
-        public Options(
-                boolean deletionProtection,
-                String tableClass,
-                Throughput onDemandThroughput,
-                List<Tag> tags,
-                Throughput warmThroughput,
-                StreamSpecification stream,
-                TimeToLiveSpecification timeToLive) {
-            this(deletionProtection, tableClass, onDemandThroughput, tags, warmThroughput, stream, timeToLive, null);
-        }
-
-        /** Creates options without warm throughput, stream and time to live. */
-        public Options(boolean deletionProtection, String tableClass, Throughput onDemandThroughput, List<Tag> tags) {
-            this(deletionProtection, tableClass, onDemandThroughput, tags, null, null, null);
-        }
-
-        /** Creates options without stream and time to live. */
-        public Options(
-                boolean deletionProtection,
-                String tableClass,
-                Throughput onDemandThroughput,
-                List<Tag> tags,
-                Throughput warmThroughput) {
-            this(deletionProtection, tableClass, onDemandThroughput, tags, warmThroughput, null, null);
-        }
+            List<InsightsSetting> insights)
+            implements TableDefinitionOptionsBuilder.With {
+        /** Specifies nothing. */
+        public static final Options NONE =
+                new Options(false, null, null, List.of(), null, null, null, null, null, null, null, null);
     }
 
     /** Returns the view type of the table's stream, or null if it has none. */
@@ -382,38 +288,21 @@ public record TableDefinition(
     /** Normalizes this definition for an existing table, so that it describes what the table has. */
     public TableDefinition ofExisting() {
         StreamSpecification stream = StreamSpecification.of(options.stream(), null, options.replicas());
-        return InsightsSettings.ofNewTable(with(
-                globalIndexes == null ? List.of() : globalIndexes,
-                options.with(
-                        stream,
-                        options.continuousBackups(),
-                        ResourcePolicies.of(options.policies(), null, stream),
-                        options.replicas(),
-                        vectorIndexes().isEmpty() ? null : vectorIndexes())));
-    }
-
-    TableDefinition with(List<GlobalIndex> otherIndexes, Options others) {
-        return new TableDefinition(
-                name, attributes, keySchema, localIndexes, otherIndexes, billingMode, provisionedThroughput, others);
+        Options existing = options.withStream(stream)
+                .withPolicies(ResourcePolicies.of(options.policies(), null, stream))
+                .withVectorIndexes(vectorIndexes().isEmpty() ? null : vectorIndexes());
+        return InsightsSettings.ofNewTable(withGlobalIndexes(globalIndexes == null ? List.of() : globalIndexes)
+                .withOptions(existing));
     }
 
     /** Returns a copy with other replica regions; null leaves them unspecified. */
     public TableDefinition withReplicas(List<String> replicas) {
-        return with(
-                globalIndexes,
-                options.with(options.stream(), options.continuousBackups(), options.policies(), replicas));
+        return withOptions(options.withReplicas(replicas));
     }
 
     /** Returns a copy with other vector indexes; null leaves them unspecified. */
     public TableDefinition withVectorIndexes(List<VectorIndex> indexesOrNull) {
-        return with(
-                globalIndexes,
-                options.with(
-                        options.stream(),
-                        options.continuousBackups(),
-                        options.policies(),
-                        options.replicas(),
-                        indexesOrNull));
+        return withOptions(options.withVectorIndexes(indexesOrNull));
     }
 
     /** Returns the desired vector indexes; never null. */
@@ -442,9 +331,7 @@ public record TableDefinition(
 
     /** Returns a copy with other policies; null leaves them unspecified. */
     public TableDefinition with(ResourcePolicies policies) {
-        return with(
-                globalIndexes,
-                options.with(options.stream(), options.continuousBackups(), policies, options.replicas()));
+        return withOptions(options.withPolicies(policies));
     }
 
     /**
@@ -471,12 +358,7 @@ public record TableDefinition(
 
     /** Returns a copy that leaves continuous backups unspecified. */
     public TableDefinition withoutContinuousBackups() {
-        return with(globalIndexes, options.with(options.stream(), null, options.policies(), options.replicas()));
-    }
-
-    public TableDefinition withAttributes(List<AttributeDefinition> changed) {
-        return new TableDefinition(
-                name, changed, keySchema, localIndexes, globalIndexes, billingMode, provisionedThroughput, options);
+        return withOptions(options.withContinuousBackups(null));
     }
 
     private static Throughput maxThroughput(Throughput oneOrNull, Throughput otherOrNull) {

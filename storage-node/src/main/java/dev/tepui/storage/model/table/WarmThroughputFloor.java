@@ -24,21 +24,7 @@ public final class WarmThroughputFloor {
                         .map(index -> keep(find(present, index.name()), index))
                         .toList();
         Throughput warm = floor(options.warmThroughput(), present.warmThroughput(), wanted.warmThroughput());
-        return wanted.with(
-                indexes,
-                new Options(
-                        options.deletionProtection(),
-                        options.tableClass(),
-                        options.onDemandThroughput(),
-                        options.tags(),
-                        warm,
-                        options.stream(),
-                        options.timeToLive(),
-                        options.continuousBackups(),
-                        options.policies(),
-                        options.replicas(),
-                        options.vectorIndexes(),
-                        options.insights()));
+        return wanted.withGlobalIndexes(indexes).withOptions(options.withWarmThroughput(warm));
     }
 
     /** Returns a valid change with the warm throughput that the table and its updated indexes must keep. */
@@ -74,13 +60,7 @@ public final class WarmThroughputFloor {
             Throughput floor = floor(null, presentOrNull.effectiveWarmThroughput(), wanted.effectiveWarmThroughput());
             warm = TableChange.merged(floor, warm, 0);
         }
-        return new GlobalIndex(
-                wanted.name(),
-                wanted.keySchema(),
-                wanted.projection(),
-                wanted.provisionedThroughput(),
-                wanted.onDemandThroughput(),
-                warm);
+        return wanted.withWarmThroughput(warm);
     }
 
     private static GlobalIndex find(TableDefinition definition, String name) {

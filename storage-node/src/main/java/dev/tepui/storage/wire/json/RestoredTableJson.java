@@ -74,7 +74,7 @@ public final class RestoredTableJson {
                         globalIndexes.isEmpty() ? null : globalIndexes,
                         billingMode,
                         billingMode == BillingMode.PROVISIONED ? units : null,
-                        new Options(false, null, maxima, List.of()))
+                        Options.NONE.withOnDemandThroughput(maxima))
                 .withVectorIndexes(vectorIndexes.isEmpty() ? null : vectorIndexes);
         List<IndexDefinition> placed = new ArrayList<>(globalIndexes);
         placed.addAll(vectorIndexes);

@@ -313,7 +313,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
     }
 
     private Table shown(Table table) {
-        return table.with(statuses.getOrDefault(table.name(), table.status()));
+        return table.withStatus(statuses.getOrDefault(table.name(), table.status()));
     }
 
     /** The simulated time, which advances by a minute with every table change. */

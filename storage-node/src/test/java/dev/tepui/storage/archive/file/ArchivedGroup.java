@@ -46,7 +46,7 @@ final class ArchivedGroup {
                     List.of(),
                     BillingMode.PAY_PER_REQUEST,
                     null,
-                    new Options(false, null, null, List.of())),
+                    Options.NONE),
             Table.Status.ACTIVE,
             null,
             0));

@@ -163,15 +163,7 @@ final class ArchiveTaskFixture {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        new Options(
-                                false,
-                                null,
-                                null,
-                                List.of(),
-                                null,
-                                null,
-                                null,
-                                new ContinuousBackupsSpecification(continuous, null))),
+                        Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(continuous, null))),
                 null,
                 "id of " + name + " in " + pool,
                 time.nowMillis());

@@ -141,7 +141,7 @@ class SplitGroupTest {
                                 List.of(),
                                 table.definition().billingMode(),
                                 null,
-                                new TableDefinition.Options(false, null, null, List.of())),
+                                TableDefinition.Options.NONE),
                         null,
                         null,
                         new RestoreSource(null, table.name(), null, 0))

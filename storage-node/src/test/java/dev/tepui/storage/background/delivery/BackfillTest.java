@@ -81,7 +81,7 @@ class BackfillTest {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         Command declare = new Command.DeclareTable(definition, null, "id", 1);
         return ((Reply.TableIs) groups.apply(Replica.CATALOGUE, declare))
                 .table()

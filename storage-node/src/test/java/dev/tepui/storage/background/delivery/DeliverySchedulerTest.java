@@ -156,7 +156,7 @@ class DeliverySchedulerTest {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        new Options(false, null, null, List.of())),
+                        Options.NONE),
                 null,
                 null);
         DeliveryScheduler deliveries = new DeliveryScheduler(

@@ -45,7 +45,7 @@ class ArchiveEndsTest {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        new Options(false, null, null, List.of())),
+                        Options.NONE),
                 null);
         recover(true);
     }

@@ -84,7 +84,7 @@ class FilteredExportTest {
                     List.of(),
                     TableDefinition.BillingMode.PAY_PER_REQUEST,
                     null,
-                    new TableDefinition.Options(false, null, null, List.of())),
+                    TableDefinition.Options.NONE),
             Table.Status.ACTIVE,
             null,
             0);

@@ -36,7 +36,7 @@ class NewTableTargetTest {
                     List.of(),
                     TableDefinition.BillingMode.PAY_PER_REQUEST,
                     null,
-                    new TableDefinition.Options(false, null, null, List.of())),
+                    TableDefinition.Options.NONE),
             Table.Status.LOADING,
             "uid",
             0);

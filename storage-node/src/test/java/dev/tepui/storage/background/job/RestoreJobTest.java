@@ -64,7 +64,7 @@ class RestoreJobTest {
             List.of(),
             BillingMode.PAY_PER_REQUEST,
             null,
-            new Options(false, null, null, List.of()));
+            Options.NONE);
 
     private final InMemoryPool pool = new InMemoryPool();
     private final MemoryObjectStore store = new MemoryObjectStore();

@@ -47,7 +47,7 @@ class ExpiryIndexerTest {
             new ExpiryIndexer(groups, groups::catalogue, group -> true, new BackgroundRunner(time));
 
     private Table declare() {
-        Options options = new Options(false, null, null, List.of(), null, null, new TimeToLiveSpecification("t", true));
+        Options options = Options.NONE.withTimeToLive(new TimeToLiveSpecification("t", true));
         TableDefinition definition = new TableDefinition(
                 "sessions",
                 List.of(new AttributeDefinition("id", KeyType.N)),

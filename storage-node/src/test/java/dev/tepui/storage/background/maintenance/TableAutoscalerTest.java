@@ -69,7 +69,7 @@ class TableAutoscalerTest {
                 List.of(index),
                 BillingMode.PROVISIONED,
                 units,
-                new TableDefinition.Options(false, null, null, List.of()));
+                TableDefinition.Options.NONE);
         assertThat(pool.declare(definition, null).toCompletableFuture().join()).isInstanceOf(Reply.TableIs.class);
     }
 

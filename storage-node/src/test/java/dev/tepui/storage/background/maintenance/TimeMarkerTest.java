@@ -44,7 +44,7 @@ class TimeMarkerTest {
                     List.of(),
                     BillingMode.PAY_PER_REQUEST,
                     null,
-                    new Options(false, null, null, List.of())),
+                    Options.NONE),
             Table.Status.ACTIVE,
             null,
             0);

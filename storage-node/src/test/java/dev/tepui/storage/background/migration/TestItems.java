@@ -21,7 +21,7 @@ final class TestItems {
                     List.of(),
                     TableDefinition.BillingMode.PAY_PER_REQUEST,
                     null,
-                    new TableDefinition.Options(false, null, null, List.of())),
+                    TableDefinition.Options.NONE),
             Table.Status.ACTIVE,
             null,
             0);

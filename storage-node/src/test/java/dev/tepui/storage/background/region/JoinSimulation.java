@@ -101,7 +101,7 @@ final class JoinSimulation {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        new Options(false, null, null, List.of()))
+                        Options.NONE)
                 .withReplicas(names)
                 .ofExisting();
     }

@@ -51,7 +51,7 @@ class RegionalRestoresTest {
                     List.of(),
                     BillingMode.PAY_PER_REQUEST,
                     null,
-                    new Options(false, null, null, List.of()))
+                    Options.NONE)
             .withReplicas(List.of(EAST));
 
     private final Table current = joined(new Table(1, "west-1", DEFINITION, Table.Status.ACTIVE, null, 0), "east-1");
@@ -59,7 +59,7 @@ class RegionalRestoresTest {
 
     private static Table joined(Table table, String eastId) {
         TableReplica east = new TableReplica(EAST, eastId, true, TableReplica.Status.ACTIVE, null);
-        return table.with(Table.Status.ACTIVE)
+        return table.withStatus(Table.Status.ACTIVE)
                 .withStored(new TableReplicas(
                         new VersioningSettings(9, "west"),
                         false,

@@ -194,7 +194,7 @@ class ChangeEventsTest {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        new Options(false, null, null, List.of())),
+                        Options.NONE),
                 Table.Status.ACTIVE,
                 null,
                 1);

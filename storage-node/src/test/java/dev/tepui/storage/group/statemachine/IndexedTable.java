@@ -67,7 +67,7 @@ public final class IndexedTable {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         table = new Table(number, "id", definition, Table.Status.ACTIVE, null, 0);
         indexes = LocalIndexes.of(table, collectionMaxBytes);
     }

@@ -89,7 +89,7 @@ public final class Machines {
     }
 
     public static TableDefinition definition(String name, boolean isProtected) {
-        return definition(name, new Options(isProtected, null, null, List.of()));
+        return definition(name, Options.NONE.withDeletionProtection(isProtected));
     }
 
     public static TableDefinition definition(String name, Options options) {

@@ -14,7 +14,6 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.TimeToLive.Status;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the catalogue stores the TTL settings of tables and the sweep settings. */
@@ -66,8 +65,8 @@ class TimeToLiveOfTablesTest {
     }
 
     private Table declared(TimeToLiveSpecification timeToLive) {
-        TableDefinition definition = Machines.definition(
-                "orders", new TableDefinition.Options(false, null, null, List.of(), null, null, timeToLive));
+        TableDefinition definition =
+                Machines.definition("orders", TableDefinition.Options.NONE.withTimeToLive(timeToLive));
         return ((Reply.TableIs) group.apply(new Command.DeclareTable(definition, "resource", "id", 1_000))).table();
     }
 

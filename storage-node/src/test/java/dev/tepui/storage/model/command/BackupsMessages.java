@@ -34,8 +34,7 @@ final class BackupsMessages {
             List.of(),
             PLAIN.billingMode(),
             null,
-            new Options(
-                    false, null, null, List.of(), null, null, null, new ContinuousBackupsSpecification(true, null)));
+            Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(true, null)));
 
     /** Archived for continuous backups and for one on-demand backup. */
     private static final Table TABLE =

@@ -88,7 +88,7 @@ class CommandCodecTest {
             List.of(),
             BillingMode.PAY_PER_REQUEST,
             null,
-            new Options(false, null, null, List.of()));
+            Options.NONE);
 
     private static final GlobalIndex BY_TOTAL = new GlobalIndex(
             "byTotal",
@@ -133,14 +133,14 @@ class CommandCodecTest {
             List.of(BY_TOTAL, BY_PLACE),
             BillingMode.PROVISIONED,
             new Throughput(5, 6),
-            new Options(
-                    true,
-                    "STANDARD",
-                    new Throughput(-1, 100),
-                    List.of(new Tag("team", "shop")),
-                    new Throughput(15_000, 0),
-                    new StreamSpecification(ViewType.NEW_IMAGE),
-                    new TimeToLiveSpecification("expires", true)));
+            Options.NONE
+                    .withDeletionProtection(true)
+                    .withTableClass("STANDARD")
+                    .withOnDemandThroughput(new Throughput(-1, 100))
+                    .withTags(List.of(new Tag("team", "shop")))
+                    .withWarmThroughput(new Throughput(15_000, 0))
+                    .withStream(new StreamSpecification(ViewType.NEW_IMAGE))
+                    .withTimeToLive(new TimeToLiveSpecification("expires", true)));
 
     private static final Table TABLE = new Table(
             3,

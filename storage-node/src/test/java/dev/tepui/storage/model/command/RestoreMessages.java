@@ -24,7 +24,7 @@ final class RestoreMessages {
         Job job = new Job(
                 "j1", work, 2, Collections.emptySortedSet(), Job.Status.RUNNING, MILLIS, 0, Job.Counts.NONE, null);
         Table table = new Table(3, "next-id", PLAIN, Table.Status.ACTIVE, "a-resource", MILLIS)
-                .with(new Generation(Generation.Phase.OPENING, restore, "an-id", MILLIS));
+                .withGeneration(new Generation(Generation.Phase.OPENING, restore, "an-id", MILLIS));
         all.put("request-stage-restore", request(new Command.StageRestore(7, "next-id", restore, job, MILLIS)));
         all.put(
                 "request-stage-regional-restore",

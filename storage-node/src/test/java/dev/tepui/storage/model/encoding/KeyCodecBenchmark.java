@@ -45,7 +45,7 @@ public class KeyCodecBenchmark {
                     List.of(),
                     BillingMode.PAY_PER_REQUEST,
                     null,
-                    new Options(false, null, null, List.of())),
+                    Options.NONE),
             Table.Status.ACTIVE,
             null,
             0));

@@ -467,14 +467,7 @@ class KeyCodecTest {
     private static Table table(
             List<AttributeDefinition> attributes, List<KeyElement> schema, List<LocalIndex> localIndexes) {
         TableDefinition definition = new TableDefinition(
-                "table",
-                attributes,
-                schema,
-                localIndexes,
-                List.of(),
-                BillingMode.PAY_PER_REQUEST,
-                null,
-                new Options(false, null, null, List.of()));
+                "table", attributes, schema, localIndexes, List.of(), BillingMode.PAY_PER_REQUEST, null, Options.NONE);
         return new Table(7, "id", definition, Table.Status.ACTIVE, null, 0);
     }
 

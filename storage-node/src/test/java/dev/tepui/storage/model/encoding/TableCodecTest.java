@@ -114,8 +114,11 @@ class TableCodecTest {
         List<TableDefinition> all = new ArrayList<>();
         for (var replicas : choice(List.of("us-east-1", "us-west-2"), List.<String>of())) {
             for (var vectors : choice(List.of(NEAREST), List.<VectorIndex>of())) {
-                all.add(definition(new Options(
-                        false, null, null, List.of(), null, null, null, backups, policies, replicas, vectors, null)));
+                all.add(definition(Options.NONE
+                        .withContinuousBackups(backups)
+                        .withPolicies(policies)
+                        .withReplicas(replicas)
+                        .withVectorIndexes(vectors)));
             }
         }
         return all;

@@ -73,6 +73,6 @@ class CapacityHistoryTest {
                 List.of(),
                 unitsOrNull == null ? BillingMode.PAY_PER_REQUEST : BillingMode.PROVISIONED,
                 unitsOrNull,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
     }
 }

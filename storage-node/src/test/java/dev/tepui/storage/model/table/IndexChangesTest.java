@@ -252,7 +252,7 @@ class IndexChangesTest {
                 wanted,
                 mode,
                 units,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         return new Table(
                 1,
                 "id",

@@ -49,14 +49,9 @@ class SharedSettingsTest {
                 all,
                 unitsOrNull == null ? BillingMode.PAY_PER_REQUEST : BillingMode.PROVISIONED,
                 unitsOrNull,
-                new Options(
-                        false,
-                        null,
-                        null,
-                        List.of(new Tag("region", HERE)),
-                        null,
-                        null,
-                        expiryOrNull == null ? null : new TimeToLiveSpecification(expiryOrNull, true)));
+                Options.NONE
+                        .withTags(List.of(new Tag("region", HERE)))
+                        .withTimeToLive(expiryOrNull == null ? null : new TimeToLiveSpecification(expiryOrNull, true)));
     }
 
     static VectorIndex vectors(String name, int dimensions) {

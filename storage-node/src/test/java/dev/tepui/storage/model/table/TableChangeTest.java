@@ -18,11 +18,14 @@ class TableChangeTest {
     private static final TableDefinition PROVISIONED = definition(
             BillingMode.PROVISIONED,
             new Throughput(5, 6),
-            new Options(true, "STANDARD", null, List.of(new Tag("a", "1"), new Tag("b", "2")), null));
+            Options.NONE
+                    .withDeletionProtection(true)
+                    .withTableClass("STANDARD")
+                    .withTags(List.of(new Tag("a", "1"), new Tag("b", "2"))));
     private static final TableDefinition ON_DEMAND = definition(
             BillingMode.PAY_PER_REQUEST,
             null,
-            new Options(false, null, new Throughput(100, -1), List.of(), new Throughput(15_000, 0)));
+            Options.NONE.withOnDemandThroughput(new Throughput(100, -1)).withWarmThroughput(new Throughput(15_000, 0)));
 
     @Test
     void shouldLeaveAloneWhatItDoesNotMention() {

@@ -172,19 +172,7 @@ class VectorIndexChangesTest {
                 global,
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(
-                        false,
-                        null,
-                        null,
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        vectors.isEmpty() ? null : vectors,
-                        null));
+                Options.NONE.withVectorIndexes(vectors.isEmpty() ? null : vectors));
         return new Table(
                 1,
                 "id",

@@ -77,8 +77,7 @@ class BackupAdminTest {
                 List.of(),
                 TableDefinition.BillingMode.PAY_PER_REQUEST,
                 null,
-                new TableDefinition.Options(
-                        false, null, null, List.of(), null, null, null, new ContinuousBackupsSpecification(true, 7)));
+                TableDefinition.Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(true, 7)));
         tables.declare(sales, null);
         settle();
     }

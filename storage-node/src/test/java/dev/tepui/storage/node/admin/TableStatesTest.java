@@ -130,7 +130,7 @@ class TableStatesTest {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new TableDefinition.Options(false, null, null, List.of()));
+                TableDefinition.Options.NONE);
         Table without = new Table(TABLE, "id", definition, Table.Status.ACTIVE, "uid", 0);
         Table table = new Table(
                 without.number(),

@@ -100,7 +100,7 @@ final class IdleMember {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         Table table = new Table(1, "id", definition, Table.Status.ACTIVE, null, 0);
         return new Catalogue(1, new TreeMap<>(Map.of("orders", table)));
     }

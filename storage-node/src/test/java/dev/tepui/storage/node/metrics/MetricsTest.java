@@ -305,7 +305,7 @@ class MetricsTest {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         TreeMap<String, Table> tables = new TreeMap<>();
         for (long millis : equalMillis) {
             String id = "id-" + millis;

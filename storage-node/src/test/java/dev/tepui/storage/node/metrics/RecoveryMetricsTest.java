@@ -146,15 +146,7 @@ class RecoveryMetricsTest {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        new Options(
-                                false,
-                                null,
-                                null,
-                                List.of(),
-                                null,
-                                null,
-                                null,
-                                new ContinuousBackupsSpecification(true, 7))),
+                        Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(true, 7))),
                 Table.Status.ACTIVE,
                 null,
                 SINCE);

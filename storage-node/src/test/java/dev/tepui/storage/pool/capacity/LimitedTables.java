@@ -69,7 +69,7 @@ public final class LimitedTables {
                 indexes,
                 mode,
                 provisioned,
-                new Options(false, null, maximum, List.of()));
+                Options.NONE.withOnDemandThroughput(maximum));
         return new Table(NUMBER, "id", definition, Table.Status.ACTIVE, null, 0);
     }
 }

@@ -70,7 +70,7 @@ class ArchivedTablesTest {
                 List.of(),
                 TableDefinition.BillingMode.PAY_PER_REQUEST,
                 null,
-                new TableDefinition.Options(false, null, null, List.of(), null, null, null, backups));
+                TableDefinition.Options.NONE.withContinuousBackups(backups));
     }
 
     private Table declare(String name, boolean recoverable) {

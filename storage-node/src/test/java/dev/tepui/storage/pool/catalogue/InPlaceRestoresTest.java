@@ -88,7 +88,7 @@ class InPlaceRestoresTest {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of(), null, stream, null));
+                Options.NONE.withStream(stream));
     }
 
     private Reply catalogue(Command command) {

@@ -31,8 +31,7 @@ class PoliciesOfTablesTest {
             List.of(),
             TableDefinition.BillingMode.PAY_PER_REQUEST,
             null,
-            new TableDefinition.Options(
-                    false, null, null, List.of(), null, new StreamSpecification(ViewType.KEYS_ONLY), null));
+            TableDefinition.Options.NONE.withStream(new StreamSpecification(ViewType.KEYS_ONLY)));
 
     private final MachineGroups groups = new MachineGroups(1);
     private final VirtualTime time = new VirtualTime();

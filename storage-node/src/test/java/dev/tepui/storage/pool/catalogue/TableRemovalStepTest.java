@@ -83,7 +83,7 @@ class TableRemovalStepTest {
                         List.of(),
                         TableDefinition.BillingMode.PAY_PER_REQUEST,
                         null,
-                        new TableDefinition.Options(false, null, null, List.of())),
+                        TableDefinition.Options.NONE),
                 null);
     }
 

@@ -39,7 +39,7 @@ class UpgradeGateTest {
             List.of(),
             BillingMode.PAY_PER_REQUEST,
             null,
-            new Options(false, null, null, List.of()));
+            Options.NONE);
 
     private static final VectorIndex NEAREST = new VectorIndex(
             "nearest",

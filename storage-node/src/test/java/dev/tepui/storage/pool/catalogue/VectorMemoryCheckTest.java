@@ -67,7 +67,7 @@ class VectorMemoryCheckTest {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         Reply reply = tables.declare(definition, null).toCompletableFuture().join();
         Table table = ((Reply.TableIs) reply).table();
         groups.applyToAll(new Command.CaptureTable(table.number(), 1, List.of()));

@@ -35,7 +35,7 @@ final class InsightsTables {
                 List.of(),
                 BillingMode.PAY_PER_REQUEST,
                 null,
-                new Options(false, null, null, List.of()));
+                Options.NONE);
         TableDefinition definition = InsightsSettings.replace(plain, List.of(new InsightsSetting(null, enabled, null)))
                 .ofExisting();
         return new Table(7, "id", definition, Table.Status.ACTIVE, null, 0);

@@ -68,7 +68,7 @@ final class MigratingPool {
             List.of(),
             BillingMode.PAY_PER_REQUEST,
             null,
-            new Options(false, null, null, List.of()));
+            Options.NONE);
 
     private static final int EVENTS_MAX = 100_000;
 

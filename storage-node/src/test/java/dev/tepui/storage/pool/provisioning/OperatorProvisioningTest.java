@@ -47,7 +47,7 @@ class OperatorProvisioningTest {
             List.of(),
             TableDefinition.BillingMode.PAY_PER_REQUEST,
             null,
-            new TableDefinition.Options(false, null, null, List.of()));
+            TableDefinition.Options.NONE);
 
     private static final TableDefinition TAGGED =
             TableChange.ofTags(List.of(new Tag("stage", "test")), List.of()).applyTo(ORDERS);

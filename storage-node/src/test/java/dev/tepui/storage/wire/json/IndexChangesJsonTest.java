@@ -50,7 +50,7 @@ class IndexChangesJsonTest {
             List.of(),
             BillingMode.PAY_PER_REQUEST,
             null,
-            new Options(false, null, null, List.of()));
+            Options.NONE);
 
     @Test
     void shouldWriteWhatItReads() {

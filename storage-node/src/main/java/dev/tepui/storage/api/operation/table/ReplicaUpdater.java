@@ -192,26 +192,15 @@ public final class ReplicaUpdater {
     private static String definitionFor(Table table) {
         TableDefinition definition = table.definition();
         Options options = definition.options();
+        Options shared = Options.NONE
+                .withTableClass(options.tableClass())
+                .withOnDemandThroughput(options.onDemandThroughput())
+                .withWarmThroughput(options.warmThroughput())
+                .withStream(options.stream())
+                .withTimeToLive(options.timeToLive())
+                .withVectorIndexes(options.vectorIndexes());
         JsonText out = new JsonText();
-        TableDefinitionJson.write(
-                out,
-                new TableDefinition(
-                                definition.name(),
-                                definition.attributes(),
-                                definition.keySchema(),
-                                definition.localIndexes(),
-                                definition.globalIndexes(),
-                                definition.billingMode(),
-                                definition.provisionedThroughput(),
-                                new Options(
-                                        false,
-                                        options.tableClass(),
-                                        options.onDemandThroughput(),
-                                        List.of(),
-                                        options.warmThroughput(),
-                                        options.stream(),
-                                        options.timeToLive()))
-                        .withVectorIndexes(options.vectorIndexes()));
+        TableDefinitionJson.write(out, definition.withOptions(shared));
         return new String(out.toBytes(), StandardCharsets.UTF_8);
     }
 

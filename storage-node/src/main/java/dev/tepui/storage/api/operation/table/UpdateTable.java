@@ -118,15 +118,6 @@ public final class UpdateTable implements Operation {
         TableChange back = TableChange.builder()
                 .provisionedThroughput(old.provisionedThroughput())
                 .build();
-        return new Table(
-                changed.number(),
-                changed.id(),
-                back.applyTo(changed.definition()),
-                changed.status(),
-                changed.resource(),
-                changed.createdAtMillis(),
-                changed.history(),
-                changed.consumers(),
-                changed.timeToLive());
+        return changed.withDefinition(back.applyTo(changed.definition()));
     }
 }

@@ -107,7 +107,7 @@ public record CatalogueTransition(CatalogueRecords records) {
             Table defined = table.definition().equals(definition)
                     ? table
                     : table.with(InsightsSettings.withChangeTime(definition, nowMillis), nowMillis, nextTable);
-            Table owned = resource == null ? defined : defined.ownedBy(resource);
+            Table owned = resource == null ? defined : defined.withResource(resource);
             Table migrating =
                     MigrationDeclarations.applyTo(owned, migration, nextTable + table.numbersTakenBy(definition));
             return sinks == null ? migrating : migrating.withSinks(sinks);
@@ -332,7 +332,7 @@ public record CatalogueTransition(CatalogueRecords records) {
                     "Resource cannot be deleted as it is currently protected against deletion."
                             + " Disable deletion protection first.");
         }
-        Table deleting = table.with(Table.Status.DELETING);
+        Table deleting = table.withStatus(Table.Status.DELETING);
         save(writes, deleting, records.counters(before).next());
         return new Reply.TableIs(deleting);
     }

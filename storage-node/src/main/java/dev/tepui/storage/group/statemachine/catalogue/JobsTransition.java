@@ -176,7 +176,8 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
         Table table = records.table(step.before(), job.work().table());
         if (table != null && table.status() == Table.Status.LOADING) {
             // Rejected items are no reason to discard the items that were loaded.
-            records.save(step.writes(), job.isDone() ? table.withLoadFinished() : table.with(Table.Status.DELETING));
+            records.save(
+                    step.writes(), job.isDone() ? table.withLoadFinished() : table.withStatus(Table.Status.DELETING));
         }
         count(step);
         return new Reply.JobIs(ended);

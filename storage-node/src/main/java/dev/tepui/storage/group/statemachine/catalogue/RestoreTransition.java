@@ -65,7 +65,7 @@ public record RestoreTransition(CatalogueRecords records, JobsTransition jobs) {
                 phase == Phase.REPLACED ? save(Generations.endArchive(table, now), step) : notNow(table.number());
             case DISCARD ->
                 phase == Phase.STAGED || phase == Phase.REPLACED
-                        ? save(table.with(Table.Status.DELETING), step)
+                        ? save(table.withStatus(Table.Status.DELETING), step)
                         : notNow(table.number());
         };
     }
@@ -93,7 +93,7 @@ public record RestoreTransition(CatalogueRecords records, JobsTransition jobs) {
         TableDefinition wanted = Generations.alignedDefinition(staged, current);
         if (CatalogueTransition.problem(staged.definition(), wanted) != null) {
             // An index has been recreated under its name with another key. The restore begins again.
-            return save(staged.with(Table.Status.DELETING), step);
+            return save(staged.withStatus(Table.Status.DELETING), step);
         }
         if (staged.mustWaitFor(wanted)) {
             return notNow(staged.number());
@@ -114,7 +114,8 @@ public record RestoreTransition(CatalogueRecords records, JobsTransition jobs) {
         }
         records.delete(step.writes(), staged);
         records.delete(step.writes(), current);
-        records.add(step.writes(), current.with(Table.Status.ACTIVE).with(Generation.of(Phase.SEALING)));
+        records.add(
+                step.writes(), current.withStatus(Table.Status.ACTIVE).withGeneration(Generation.of(Phase.SEALING)));
         records.add(step.writes(), Generations.promote(staged, current, nowMillis));
         return count(step);
     }
@@ -122,7 +123,9 @@ public record RestoreTransition(CatalogueRecords records, JobsTransition jobs) {
     private Reply open(Table replaced, long nowMillis, ApplyContext step) {
         Table successor = records.table(step.before(), replaced.name());
         if (successor != null && replaced.id().equals(successor.generation().replaces())) {
-            records.save(step.writes(), successor.with(successor.generation().in(Phase.CURRENT)));
+            records.save(
+                    step.writes(),
+                    successor.withGeneration(successor.generation().in(Phase.CURRENT)));
         }
         return save(Generations.retire(replaced, nowMillis), step);
     }

@@ -34,7 +34,7 @@ final class Orders {
                     List.of(),
                     BillingMode.PAY_PER_REQUEST,
                     null,
-                    new Options(false, null, null, List.of())),
+                    Options.NONE),
             Table.Status.ACTIVE,
             null,
             1);

@@ -40,7 +40,7 @@ class LambdaRecordsTest {
                     List.of(),
                     BillingMode.PAY_PER_REQUEST,
                     null,
-                    new Options(false, null, null, List.of())),
+                    Options.NONE),
             Table.Status.ACTIVE,
             null,
             1_764_000_000_125L);

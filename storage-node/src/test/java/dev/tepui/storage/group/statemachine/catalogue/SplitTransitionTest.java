@@ -15,7 +15,6 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.table.StreamSpecification;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.Options;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +66,7 @@ class SplitTransitionTest {
         catalogue.apply(new Command.NoteArrival(0, 1));
 
         StreamSpecification stream = new StreamSpecification(StreamSpecification.ViewType.KEYS_ONLY);
-        Options streamed = new Options(false, null, null, List.of(), null, stream, null);
+        Options streamed = Options.NONE.withStream(stream);
         Command declare = new Command.DeclareTable(Machines.definition("s", streamed), null, "id", 1);
         Table table = ((Reply.TableIs) catalogue.apply(declare)).table();
         assertThat(rejection(catalogue.apply(BEGIN))).isEqualTo(Kind.RESOURCE_IN_USE);
