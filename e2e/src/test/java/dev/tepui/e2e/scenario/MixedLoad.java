@@ -37,6 +37,7 @@ final class MixedLoad implements AutoCloseable {
     private final LongAdder failures = new LongAdder();
     private final LongAdder throttled = new LongAdder();
     private final AtomicReference<Throwable> anomaly = new AtomicReference<>();
+    private final AtomicReference<SdkException> firstFailure = new AtomicReference<>();
     private volatile long intervalNanos;
     private volatile boolean stopped;
 
@@ -76,6 +77,12 @@ final class MixedLoad implements AutoCloseable {
         return (successes() - before) * 1e9 / (System.nanoTime() - start);
     }
 
+    void assertNoFailures() {
+        assertThat(firstFailure.get())
+                .as("the first of %d failed calls", failures())
+                .isNull();
+    }
+
     void assertNoAnomalies() {
         assertThat(anomaly.get()).as("the first anomaly in %s", table).isNull();
     }
@@ -98,6 +105,9 @@ final class MixedLoad implements AutoCloseable {
 
     private void record(SdkException failure) {
         (isThrottling(failure) ? throttled : failures).increment();
+        if (!isThrottling(failure)) {
+            firstFailure.compareAndSet(null, failure);
+        }
         if (!isThrottling(failure) && failure instanceof AwsServiceException response && response.statusCode() == 400) {
             anomaly.compareAndSet(null, failure);
         }

@@ -74,7 +74,7 @@ class RealLoadFollowingTest {
                 ledger.assertNothingLost();
                 assertThat(counters.failures()).allMatch(MixedLoad::isThrottling);
                 loads.forEach(MixedLoad::assertNoAnomalies);
-                assertThat(total(MixedLoad::failures)).as("calls that failed").isZero();
+                loads.forEach(MixedLoad::assertNoFailures);
             } finally {
                 loads.forEach(MixedLoad::close);
             }
@@ -96,7 +96,7 @@ class RealLoadFollowingTest {
             load.limitTo(oneCell);
             loads.add(load);
         }
-        awaitThat("the pool has grown", () -> rate() > 0 && cells() == CELLS_MAX && isSettled());
+        awaitThat("the pool has grown", () -> isSettledDuringASlice() && cells() == CELLS_MAX);
         rateAfterWarmUp();
         phases.end("the pool grows");
         rate();
@@ -143,6 +143,14 @@ class RealLoadFollowingTest {
 
     private int cells() {
         return Integer.parseInt(field("{.spec.cells}"));
+    }
+
+    /** The status reports no move between two splits. */
+    private boolean isSettledDuringASlice() {
+        boolean wasSettled = isSettled();
+        String groups = field("{.status.replicationGroups}");
+        rate();
+        return wasSettled && isSettled() && groups.equals(field("{.status.replicationGroups}"));
     }
 
     private boolean isSettled() {
