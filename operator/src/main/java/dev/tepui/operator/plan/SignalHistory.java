@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoublePredicate;
 
 /**
  * The recent values of one autoscaling signal, and how long it has been beyond its thresholds. Both timers restart when
@@ -23,27 +24,35 @@ public record SignalHistory(LoadSignal signal, List<PoolLoad> loads) {
      */
     public Optional<Instant> aboveSince() {
         double high = signal.scaleOutThreshold();
+        return timerStart(value -> value > high, value -> signal != LoadSignal.THROTTLING);
+    }
+
+    /**
+     * The start of the scale-in timer; empty if it is not running. It starts with a sample below the threshold. A later
+     * sample stops it if the average is no longer below the threshold, or if a smaller pool would exceed its scale-out
+     * threshold. The members' own periodic work, such as a flush, would otherwise keep a cell for ever.
+     */
+    public Optional<Instant> belowSince() {
+        int cells = loads.getLast().cells();
+        double low = signal.scaleInThreshold(cells);
+        double tolerated = signal.scaleOutThreshold() * (cells - 1) / cells;
+        return timerStart(value -> value < low, value -> value <= tolerated);
+    }
+
+    /** A timer runs while the samples are beyond a threshold, or are tolerated and their average is beyond it. */
+    private Optional<Instant> timerStart(DoublePredicate isBeyond, DoublePredicate isTolerated) {
         int start = -1;
         for (int i = 0; i < loads.size(); i++) {
             PoolLoad load = loads.get(i);
             if (!isComparable(load)) {
                 start = -1;
-            } else if (valueIn(load) > high) {
+            } else if (isBeyond.test(valueIn(load))) {
                 start = start < 0 ? i : start;
-            } else if (start >= 0 && (signal == LoadSignal.THROTTLING || average(start, i) <= high)) {
+            } else if (start >= 0 && !(isTolerated.test(valueIn(load)) && isBeyond.test(average(start, i)))) {
                 start = -1;
             }
         }
         return start < 0 ? Optional.empty() : Optional.of(loads.get(start).at());
-    }
-
-    /** The start of the scale-in timer; empty if it is not running. Any sample at or above the threshold stops it. */
-    public Optional<Instant> belowSince() {
-        double low = signal.scaleInThreshold(loads.getLast().cells());
-        return loads.reversed().stream()
-                .takeWhile(load -> isComparable(load) && valueIn(load) < low)
-                .map(PoolLoad::at)
-                .reduce((later, earlier) -> earlier);
     }
 
     /**
@@ -71,11 +80,13 @@ public record SignalHistory(LoadSignal signal, List<PoolLoad> loads) {
                 .isPresent();
     }
 
-    /** Whether the scale-in timer has expired. */
+    /** Whether the scale-in timer has expired. A high latest sample may be the beginning of a rise. */
     boolean isScaleInDue() {
-        return belowSince()
-                .filter(since -> hasLasted(since, LoadSignal.SCALE_IN_AFTER))
-                .isPresent();
+        PoolLoad latest = loads.getLast();
+        return valueIn(latest) < signal.scaleInThreshold(latest.cells())
+                && belowSince()
+                        .filter(since -> hasLasted(since, LoadSignal.SCALE_IN_AFTER))
+                        .isPresent();
     }
 
     /** The cells that this signal requires. The latest value caps the average, so that a past burst adds no cell. */

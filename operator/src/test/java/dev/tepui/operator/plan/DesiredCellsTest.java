@@ -118,6 +118,42 @@ class DesiredCellsTest {
     }
 
     @Test
+    void shouldScaleInDespiteShortPeaksThatFewerCellsCanServe() {
+        cells = 3;
+
+        runFor(32, minute -> minute % 10 == 0 ? 1.35 : 0.84);
+
+        assertThat(numbers()).containsExactly(2);
+    }
+
+    @Test
+    void shouldKeepTheCellsThatShortPeaksNeed() {
+        cells = 3;
+
+        runFor(120, minute -> minute % 10 == 0 ? 1.45 : 0.3);
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheCellsWhenPeaksLastForMinutes() {
+        cells = 3;
+
+        runFor(120, minute -> minute % 20 < 3 ? 1.2 : 0.84);
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
+    void shouldNotScaleInWhenTheLoadBeginsToRise() {
+        cells = 3;
+
+        runFor(60, minute -> minute <= 30 ? 0.3 : 1.3);
+
+        assertThat(changes).isEmpty();
+    }
+
+    @Test
     void shouldKeepTheCellsThatDisksNeed() {
         cells = 4;
         disks = 1.5;
