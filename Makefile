@@ -59,8 +59,9 @@ bench: ## Run the benchmarks (under half an hour); SIZE=peers (against etcd, und
 crds: ## Generate the custom resource definitions in crds/ and the chart from the Java model
 	@build/mvn -q -pl crds test -Dtest=CommittedCrdsTest -Dcrds.update=true
 
-docs: ## Generate the reference pages in docs/reference from the code
-	@build/mvn -q -Dquick -pl crds,admin-api,storage-node,operator test -Dtest='*ReferenceTest' -Ddocs.update=true
+docs: ## Generate the reference pages in docs/reference from the code, and the charts in docs/charts
+	@build/mvn -q -Dquick -pl crds,admin-api,storage-node,operator,e2e test -Dtest='*ReferenceTest' -Ddocs.update=true \
+		-Dsurefire.failIfNoSpecifiedTests=false
 
 format: ## Format the Java code
 	@build/mvn -q spotless:apply

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.bench;
 
+import dev.tepui.e2e.bench.chart.ResultFiles;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -8,8 +9,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The entry point of {@code make bench}; prints the results as Markdown. The arguments are the project directory and a
- * {@link Size}:
+ * The entry point of {@code make bench}; prints the results as Markdown and saves them in {@code target/bench}. The
+ * arguments are the project directory and a {@link Size}:
  *
  * <ul>
  *   <li>{@code full} compares Tepui with other systems;
@@ -44,7 +45,7 @@ public final class BenchmarkMain {
         ProjectFiles project = new ProjectFiles(Path.of(arguments[0]).toAbsolutePath());
         Path work = Files.createTempDirectory("tepui-bench");
         try (Targets targets = Targets.each(project, work)) {
-            System.out.println(run(targets, Size.named(arguments[1])));
+            ResultFiles.publish(project, arguments[1], run(targets, Size.named(arguments[1])));
         } catch (IOException | RuntimeException e) {
             deleteData(work);
             System.err.println("The benchmark failed. The servers' logs are in " + work);

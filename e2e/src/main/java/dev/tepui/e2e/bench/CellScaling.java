@@ -33,13 +33,7 @@ final class CellScaling implements AutoCloseable {
     private final Dataset other;
     private final List<CpuQuota> quotas = new ArrayList<>();
     private final MarkdownTable throughput = new MarkdownTable(
-            "request",
-            "one cell, per s",
-            "three cells",
-            "ratio (≥ 2.4)",
-            "CPU µs, one cell",
-            "three",
-            "ratio (≤ 1.25)");
+            "Request", "One cell, per s", "Three cells", "Rate ratio", "CPU µs, one cell", "Three", "CPU ratio");
     private final MarkdownTable skew =
             new MarkdownTable("load on three cells", "requests/s", "CPU of the busiest cell ÷ mean (≤ 1.3)");
 

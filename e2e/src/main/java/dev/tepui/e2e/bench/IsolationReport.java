@@ -48,8 +48,8 @@ final class IsolationReport {
         return format(
                         "Alone, the client's p99 is %.1f ms for reads and %.1f ms for writes.%n%n",
                         median(readsAlone), median(writesAlone))
-                + "| Meanwhile | Read p99 ms | Ratio | Write p50 ms | Write p99 ms | Ratio | Target | Errors |"
-                + " Members' CPU | Other work |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---|\n"
+                + "| Meanwhile | Read p99 ms | Read ratio | Write p50 ms | Write p99 ms | Write ratio | Target |"
+                + " Errors | Members' CPU | Other work |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---|\n"
                 + rows.stream().map(row -> line(row) + "\n").collect(Collectors.joining())
                 + "\n| Measurement | Result | Target |\n|---|---:|---:|\n" + String.join("\n", figures) + "\n";
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Compares three members with etcd and with variants of Tepui in an {@link AlternatingRun}. It then compares one member
@@ -59,6 +60,7 @@ final class PeerComparison {
             }
             attempt("the alternating run", () -> new AlternatingRun(contenders, size).run());
             if (size.subject() == Size.Subject.PEERS) {
+                attempt("the latency curve", this::measureLatencyCurve);
                 attempt("the secure pool", this::measureSecurePool);
             }
             while (!contenders.isEmpty()) {
@@ -145,12 +147,24 @@ final class PeerComparison {
         }
     }
 
+    private Optional<Contender> running(PeerResults system) {
+        return contenders.stream()
+                .filter(contender -> contender.results() == system)
+                .findFirst();
+    }
+
+    /** The report already has a note if either system is not running. */
+    private void measureLatencyCurve() throws IOException {
+        Optional<Contender> tepui = running(report.tepui);
+        Optional<Contender> etcd = running(report.etcd);
+        if (tepui.isPresent() && etcd.isPresent()) {
+            report.setLatencyCurve(LatencyCurve.measure(tepui.get(), etcd.get(), size));
+        }
+    }
+
     private void measureSecurePool() throws IOException {
         Dataset orders = Dataset.orders(size.items().getFirst()).named("peer-orders");
-        Contender plain = contenders.stream()
-                .filter(contender -> contender.results() == report.tepui)
-                .findFirst()
-                .orElseThrow(() -> new IOException("the plain pool is not running"));
+        Contender plain = running(report.tepui).orElseThrow(() -> new IOException("the plain pool is not running"));
         Workload get = SecurityLevel.client(Workload.getEventual(customers));
         plain.takeTurn(() -> new PeerRun(plain.target(), size, report.tepui).saturate(get, READS));
         Target pool = targets.tepui(SecurityLevel.TLS);

@@ -19,6 +19,7 @@ final class PeerReport {
     private final List<PeerResults> variants = new ArrayList<>();
     private final List<Measurement> sizing = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private String latencyCurve = "";
 
     PeerReport(Size size) {
         this.size = size;
@@ -32,6 +33,10 @@ final class PeerReport {
     PeerResults addVariant(String name) {
         variants.add(new PeerResults(name, size));
         return variants.getLast();
+    }
+
+    void setLatencyCurve(String markdown) {
+        latencyCurve = markdown;
     }
 
     /** Adds a workload of the secure pool. */
@@ -54,7 +59,8 @@ final class PeerReport {
             text.append(comparison(figure, tepui, etcd)).append(verdict(figure));
         }
         variants.forEach(variant -> appendVariant(text, variant));
-        text.append("\n| writes/s after the start, until s | Tepui | etcd |\n|---:|---:|---:|\n");
+        text.append('\n').append(latencyCurve);
+        text.append("| writes/s after the start, until s | Tepui | etcd |\n|---:|---:|---:|\n");
         for (int i = 0; i < Math.max(tepui.curve().size(), etcd.curve().size()); i++) {
             String end = PerformanceTargets.number(size.warmUp().window().toMillis() * (i + 1) / 1e3);
             text.append("| %s | %s | %s |\n".formatted(end, window(tepui, i), window(etcd, i)));

@@ -75,7 +75,7 @@ class BenchmarkSmokeTest {
 
         assertThat(report(Size.PEERS_SMOKE))
                 .containsPattern("\\| Rolling restart: failed writes( \\| [0-9,]+){2} ")
-                .contains("| BatchGetItem |", "| Query |")
+                .contains("| BatchGetItem |", "| Query |", "| Tepui p99 ms |")
                 .doesNotContain("not measured");
     }
 

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.bench.control;
 
+import dev.tepui.e2e.bench.chart.ResultFiles;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.cluster.LocalClusterOptions;
 import dev.tepui.e2e.process.DirectoryTree;
@@ -18,7 +19,7 @@ public final class ControlPlaneMain {
     /** Runs the benchmark. It fails if a resource does not reach its expected state, but not because of slowness. */
     public static void main(String[] arguments) throws IOException {
         ProjectFiles project = new ProjectFiles(Path.of(arguments[0]).toAbsolutePath());
-        System.out.println(run(project, Scale.named(arguments[1])));
+        ResultFiles.publish(project, arguments[1], run(project, Scale.named(arguments[1])));
         // HTTP client threads would otherwise delay the exit.
         System.exit(0);
     }

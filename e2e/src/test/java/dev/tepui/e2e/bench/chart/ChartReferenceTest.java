@@ -1,0 +1,28 @@
+package dev.tepui.e2e.bench.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tepui.e2e.project.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The charts of the manual show the figures of its tables. {@code -Ddocs.update=true} redraws them. */
+class ChartReferenceTest {
+    private static final Path DOCS = ProjectFiles.find().root().resolve("docs");
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldShowTheFiguresOfTheManual(Chart chart) throws IOException {
+        String drawn = ResultFiles.charts(Files.readString(DOCS.resolve("benchmarks.md")))
+                .get(chart.fileName());
+        Path committed = DOCS.resolve("charts").resolve(chart.fileName());
+        if (Boolean.getBoolean("docs.update")) {
+            Files.writeString(committed, drawn);
+        }
+
+        assertThat(committed).as("run `make docs`").hasContent(drawn);
+    }
+}
