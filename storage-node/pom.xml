@@ -396,6 +396,8 @@
               <includes>
                 <include>${vector.instructions}</include>
               </includes>
+              <!-- Each execution empties its directory, and Javadoc needs the sources that the first one generates. -->
+              <generatedSourcesDirectory>${project.build.directory}/generated-sources/none</generatedSourcesDirectory>
               <compilerArgs combine.self="override">
                 <arg>--add-modules=jdk.incubator.vector</arg>
                 <arg>-nowarn</arg>
