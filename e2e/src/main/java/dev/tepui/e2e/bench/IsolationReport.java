@@ -47,7 +47,7 @@ final class IsolationReport {
     String markdown() {
         return format(
                         "Alone, the client's p99 is %.1f ms for reads and %.1f ms for writes.%n%n",
-                        median(readsAlone), median(writesAlone))
+                        Measurement.median(readsAlone), Measurement.median(writesAlone))
                 + "| Meanwhile | Read p99 ms | Read ratio | Write p50 ms | Write p99 ms | Write ratio | Target |"
                 + " Errors | Members' CPU | Other work |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---|\n"
                 + rows.stream().map(row -> line(row) + "\n").collect(Collectors.joining())
@@ -71,13 +71,9 @@ final class IsolationReport {
     }
 
     private static String ratio(Histogram measured, List<Double> alone, int target) {
-        double ratio = p99(measured) / median(alone);
+        // A slice that overlaps the compactions of an earlier scenario must not make the ratios look better.
+        double ratio = p99(measured) / Measurement.median(alone);
         return format(target != NO_TARGET && ratio > target ? "**%.1f**" : "%.1f", ratio);
-    }
-
-    /** A slice that overlaps the compactions of an earlier scenario must not make the ratios look better. */
-    private static double median(List<Double> values) {
-        return values.stream().sorted().toList().get((values.size() - 1) / 2);
     }
 
     static double p99(Histogram micros) {

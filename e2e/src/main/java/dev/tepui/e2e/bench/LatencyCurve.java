@@ -52,10 +52,8 @@ final class LatencyCurve {
     }
 
     private static double median(List<List<Measurement>> turns, int point, ToDoubleFunction<Measurement> figure) {
-        return turns.stream()
+        return Measurement.median(turns.stream()
                 .map(turn -> figure.applyAsDouble(turn.get(point)))
-                .sorted()
-                .toList()
-                .get(turns.size() / 2);
+                .toList());
     }
 }

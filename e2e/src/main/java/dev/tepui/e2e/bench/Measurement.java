@@ -59,6 +59,11 @@ record Measurement(String target, String workload, int connections, LoadGenerato
         return result.latencies().getMaxValue() / 1e3;
     }
 
+    /** Returns the middle value, or the lower of the two middle values. */
+    static double median(List<Double> values) {
+        return values.stream().sorted().toList().get((values.size() - 1) / 2);
+    }
+
     /** Takes one measurement of a target. */
     interface Slice {
         Measurement measure(Target target) throws IOException;

@@ -104,11 +104,13 @@ final class MixedLoad implements AutoCloseable {
     }
 
     private void record(SdkException failure) {
-        (isThrottling(failure) ? throttled : failures).increment();
-        if (!isThrottling(failure)) {
-            firstFailure.compareAndSet(null, failure);
+        if (isThrottling(failure)) {
+            throttled.increment();
+            return;
         }
-        if (!isThrottling(failure) && failure instanceof AwsServiceException response && response.statusCode() == 400) {
+        firstFailure.compareAndSet(null, failure);
+        failures.increment();
+        if (failure instanceof AwsServiceException response && response.statusCode() == 400) {
             anomaly.compareAndSet(null, failure);
         }
     }

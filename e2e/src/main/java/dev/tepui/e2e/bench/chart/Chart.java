@@ -20,8 +20,6 @@ enum Chart {
     private static final int BAR = 12;
 
     private final String title;
-
-    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
     private final List<String> series;
 
     Chart(String title, List<String> series) {
