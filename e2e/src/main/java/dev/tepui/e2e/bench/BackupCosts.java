@@ -102,8 +102,8 @@ final class BackupCosts {
         return response.contains("\"AVAILABLE\"");
     }
 
-    /** Restores a backup into a new table, and waits until that has all items. */
-    static void restore(Target pool, Dataset data, String arn) throws IOException {
+    /** Restores a backup into a new table, waits until that has all items, and returns it. */
+    static Dataset restore(Target pool, Dataset data, String arn) throws IOException {
         Dataset restored = data.named("restored-" + data.items());
         Workload restore = Workload.forOperation(
                 "RestoreTableFromBackup",
@@ -115,6 +115,7 @@ final class BackupCosts {
                 response -> response.contains("\"TableStatus\":\"ACTIVE\"")
                         && response.contains("\"ItemCount\":" + data.items()),
                 PATIENCE);
+        return restored;
     }
 
     /** Measures reads at a steady rate, first without a backup and then for the duration of one. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongFunction;
 
 /**
  * Benchmarks the operations whose time grows with the data, on a new pool for each size. The members have the default
@@ -61,6 +62,12 @@ final class DataSizeScaling {
             members.awaitPlacement(2, PATIENCE);
         });
         measure("backup", () -> backup = BackupCosts.backUp(pool.target(), table.keys()));
+        // With the table and the backup deleted in turn, the disk holds the items at most twice for each replica.
+        delete("DeleteTable", table.keys().describeTable().body());
+        measure("restore", () -> {
+            table = new RandomItems(BackupCosts.restore(pool.target(), table.keys(), backup), table.expires());
+        });
+        delete("DeleteBackup", n -> "{\"BackupArn\":\"" + backup + "\"}");
         measure("backfill", () -> {
             SingleRequest.send(
                     pool.target().address(), table.createIndex("owners").request(0));
@@ -70,13 +77,12 @@ final class DataSizeScaling {
                     RandomItems.hasActiveIndex("owners"),
                     PATIENCE);
         });
+    }
+
+    private void delete(String operation, LongFunction<String> body) throws IOException {
         SingleRequest.send(
-                pool.target().address(),
-                Workload.forOperation(
-                                "DeleteTable", table.keys().describeTable().body())
-                        .request(0));
+                pool.target().address(), Workload.forOperation(operation, body).request(0));
         SETTLED.await(pool.target());
-        measure("restore", () -> BackupCosts.restore(pool.target(), table.keys(), backup));
     }
 
     private void awaitReady(int member) {

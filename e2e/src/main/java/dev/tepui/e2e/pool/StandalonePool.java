@@ -172,11 +172,12 @@ public final class StandalonePool implements AutoCloseable {
         await(0, "PUT", "/v1/members", placement);
     }
 
-    /** Waits until the pool has at least this many groups, and none is being split or has to move. */
+    /** Waits until the pool uses all cells, has at least this many groups, and has none to split or move. */
     public void awaitPlacement(int groups, Duration patience) {
         BooleanSupplier isSettled = () -> {
             JsonNode placement = parse(status(0)).path("placement");
             return placement.path("groups").size() >= groups
+                    && placement.path("cells").asInt() == members.size() / ZONES.size()
                     && placement.path("left").asInt() == 0
                     && !placement.has("split");
         };
