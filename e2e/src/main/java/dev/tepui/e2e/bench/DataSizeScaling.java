@@ -17,6 +17,9 @@ final class DataSizeScaling {
     private static final Duration PATIENCE = Duration.ofHours(2);
     private static final IdleThreshold SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), PATIENCE);
 
+    /** The members share the host's disk, of which they would leave 20 GiB free by default. */
+    private static final Map<String, String> SETTINGS = Map.of("TEPUI_DISK_RESERVE_BYTES", Long.toString(1L << 30));
+
     private final Map<String, Double> smallest = new HashMap<>();
     private final MarkdownTable results = new MarkdownTable(
             "operation", "items of 1 KiB", "seconds", "÷ smallest table", "peak resident MiB of a member so far");
@@ -27,7 +30,7 @@ final class DataSizeScaling {
     /** Returns the results as Markdown. */
     String run(Targets targets, Size size) throws IOException {
         for (long items : size.items()) {
-            try (ManagedPool started = targets.managedPool("data-" + items, Map.of())) {
+            try (ManagedPool started = targets.managedPool("data-" + items, SETTINGS)) {
                 pool = started;
                 table = new RandomItems("large", items);
                 measureAll();
