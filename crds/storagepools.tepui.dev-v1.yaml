@@ -2263,12 +2263,11 @@ spec:
                     type: "string"
                   groupsLeft:
                     description: "The number of replication groups that are moving\
-                      \ or still have to move."
+                      \ or still have to move or split."
                     format: "int64"
                     type: "integer"
                   groupsToMove:
-                    description: "The number of replication groups that had to move\
-                      \ when the rebalancing started."
+                    description: "The highest value of groupsLeft in this rebalancing."
                     format: "int64"
                     type: "integer"
                   startTime:

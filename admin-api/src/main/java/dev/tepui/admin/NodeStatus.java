@@ -229,7 +229,7 @@ public record NodeStatus(
      * @param version increases with every change; 0 until a placement has been stored
      * @param members all members as {@code zone/host,…} in zone-major order
      * @param cells the number of cells that should hold groups
-     * @param left the number of groups that have to move or are moving; null if not reported
+     * @param left the number of groups that are moving or still have to move or split; null if not reported
      * @param groups the groups' locations, by group number
      * @param split the planned split; null if there is none
      */

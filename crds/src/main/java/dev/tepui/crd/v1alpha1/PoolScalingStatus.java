@@ -8,10 +8,10 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PoolScalingStatus(
-        @JsonPropertyDescription("The number of replication groups that had to move when the rebalancing started.")
+        @JsonPropertyDescription("The highest value of groupsLeft in this rebalancing.")
         Integer groupsToMove,
 
-        @JsonPropertyDescription("The number of replication groups that are moving or still have to move.")
+        @JsonPropertyDescription("The number of replication groups that are moving or still have to move or split.")
         Integer groupsLeft,
 
         @JsonPropertyDescription("The time at which the rebalancing started, in RFC 3339 format.")

@@ -96,7 +96,7 @@ class RealLoadFollowingTest {
             load.limitTo(oneCell);
             loads.add(load);
         }
-        awaitThat("the pool has grown", () -> isSettledDuringASlice() && cells() == CELLS_MAX);
+        awaitThat("the pool has grown", () -> rate() > 0 && cells() == CELLS_MAX && isSettled());
         rateAfterWarmUp();
         phases.end("the pool grows");
         rate();
@@ -143,14 +143,6 @@ class RealLoadFollowingTest {
 
     private int cells() {
         return Integer.parseInt(field("{.spec.cells}"));
-    }
-
-    /** The status reports no move between two splits. */
-    private boolean isSettledDuringASlice() {
-        boolean wasSettled = isSettled();
-        String groups = field("{.status.replicationGroups}");
-        rate();
-        return wasSettled && isSettled() && groups.equals(field("{.status.replicationGroups}"));
     }
 
     private boolean isSettled() {

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  *
  * @param cells the number of cells whose members should run
  * @param memberUpdate the member list to send to the pool; empty if it is up to date
- * @param groupsLeft the number of groups that have to move or are moving
+ * @param groupsLeft the number of groups that are moving or still have to move or split
  * @param known the hosts of the members that the pool knows; empty until it reports them
  */
 public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int groupsLeft, Set<String> known) {

@@ -10,11 +10,13 @@ import dev.tepui.storage.archive.objectstore.encrypted.MissingKeys;
 import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.background.importexport.ImportExportContext;
 import dev.tepui.storage.background.job.AttemptJournal;
+import dev.tepui.storage.background.maintenance.SplitPolicy;
 import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.admin.ProbeAdmin;
@@ -290,10 +292,12 @@ public final class Node implements AutoCloseable {
         status.add(StatusSections.encryption(encryption::state));
         status.add(StatusSections.regions(this::contacts));
         status.add(StatusSections.settings(pool.tables()::current));
-        status.add(StatusSections.placement(
-                pool.placements(),
-                placement ->
-                        RebalancePlanner.remainingMoves(placement, pool.loads().loads())));
+        status.add(StatusSections.placement(pool.placements(), this::groupsLeft));
+    }
+
+    private int groupsLeft(Placement placement) {
+        int splits = pool.placements().supports(PoolFeature.SPLITS) ? SplitPolicy.remainingForCells(placement) : 0;
+        return splits + RebalancePlanner.remainingMoves(placement, pool.loads().loads());
     }
 
     private Provisioning provisioning(OperatorConnection operatorOrNull) {

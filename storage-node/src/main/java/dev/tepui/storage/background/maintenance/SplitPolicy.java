@@ -3,8 +3,12 @@ package dev.tepui.storage.background.maintenance;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -34,8 +38,7 @@ public final class SplitPolicy {
      */
     static Optional<PlannedSplit> forCells(Placement placement) {
         GroupLayout layout = placement.layout();
-        int most = Math.min(placement.cells() * BALANCING_GROUPS_MAX, GroupLayout.GROUPS_MAX);
-        if (layout.count() >= most || spreadsEvenly(layout, placement.cells()) || !isQuiet(placement)) {
+        if (!isQuiet(placement) || remainingForCells(placement) == 0) {
             return Optional.empty();
         }
         // Among equally wide groups, prefer the one on the emptiest cell, so that less data has to move.
@@ -46,14 +49,29 @@ public final class SplitPolicy {
                 .flatMap(group -> inTheMiddle(layout, group));
     }
 
+    /** Returns the number of splits, of the widest group each, after which the hashes spread evenly over the cells. */
+    public static int remainingForCells(Placement placement) {
+        GroupLayout layout = placement.layout();
+        int most = Math.min(placement.cells() * BALANCING_GROUPS_MAX, GroupLayout.GROUPS_MAX);
+        List<Integer> widths = IntStream.range(0, layout.count())
+                .mapToObj(group -> width(layout, group))
+                .collect(Collectors.toCollection(ArrayList::new));
+        while (widths.size() < most && !spreadsEvenly(widths, placement.cells())) {
+            Integer widest = Collections.max(widths);
+            widths.remove(widest);
+            widths.addAll(List.of(widest / 2, widest - widest / 2));
+        }
+        return widths.size() - layout.count();
+    }
+
     /** Cells get equally many groups regardless of their widths, so the widest groups may end up together. */
-    private static boolean spreadsEvenly(GroupLayout layout, int cells) {
-        int fullest = IntStream.range(0, layout.count())
-                .map(group -> width(layout, group))
+    private static boolean spreadsEvenly(List<Integer> widths, int cells) {
+        int fullest = widths.stream()
+                .mapToInt(width -> width)
                 .sorted()
-                .skip(layout.count() - Math.ceilDiv(layout.count(), cells))
+                .skip(widths.size() - Math.ceilDiv(widths.size(), cells))
                 .sum();
-        return layout.count() >= cells && (double) fullest * cells <= IMBALANCE_MAX * GroupLayout.HASHES;
+        return widths.size() >= cells && (double) fullest * cells <= IMBALANCE_MAX * GroupLayout.HASHES;
     }
 
     /** Returns the split of a group that would take too long to move or rebuild. */

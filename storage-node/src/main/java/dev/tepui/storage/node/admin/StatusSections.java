@@ -97,7 +97,7 @@ public final class StatusSections {
         };
     }
 
-    /** The placement of groups; {@code groupsLeft} counts those that are moving or still have to move. */
+    /** The placement of groups; {@code groupsLeft} counts those that are moving or still have to move or split. */
     public static Section placement(Supplier<Placement> placement, ToIntFunction<Placement> groupsLeft) {
         return status -> {
             Placement current = placement.get();

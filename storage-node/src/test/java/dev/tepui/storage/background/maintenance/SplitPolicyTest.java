@@ -42,8 +42,11 @@ class SplitPolicyTest {
         for (Optional<PlannedSplit> next = SplitPolicy.forCells(placement);
                 next.isPresent();
                 next = SplitPolicy.forCells(placement)) {
+            assertThat(SplitPolicy.remainingForCells(placement))
+                    .isEqualTo(expected - placement.layout().count());
             placement = split(placement, next.get());
         }
+        assertThat(SplitPolicy.remainingForCells(placement)).isZero();
         GroupLayout layout = placement.layout();
         assertThat(layout.count()).isEqualTo(expected);
         assertThat(IntStream.range(0, expected).map(group -> layout.lastHash(group) - layout.firstHash(group) + 1))
