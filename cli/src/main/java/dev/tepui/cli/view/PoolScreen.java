@@ -26,7 +26,8 @@ public final class PoolScreen {
         }
         text.append('\n');
         view.incomplete().forEach(gap -> text.append("Incomplete: ").append(gap).append('\n'));
-        text.append(view.problems().isEmpty() ? "No problems found.\n" : "Problems:\n");
+        String none = view.incomplete().isEmpty() ? "No problems found.\n" : "No problems found in the other parts.\n";
+        text.append(view.problems().isEmpty() ? none : "Problems:\n");
         for (Problem problem : view.problems()) {
             text.append("- " + problem.resource() + " (" + problem.reason() + "): " + problem.message() + "\n")
                     .append("  Runbook: " + problem.runbook() + "\n");

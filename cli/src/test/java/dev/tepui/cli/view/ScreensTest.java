@@ -44,6 +44,15 @@ class ScreensTest {
                 new KubernetesSerialization().convertValue(view, JsonNode.class).toPrettyString() + "\n");
     }
 
+    @Test
+    void shouldLimitItsVerdictToWhatItCouldRead() {
+        PoolView view = PoolView.of(
+                new ObservedPool(current(), List.of(), Map.of(), List.of(), List.of("Tables are denied."), NOW));
+
+        assertThat(PoolScreen.of(view))
+                .endsWith("Incomplete: Tables are denied.\nNo problems found in the other parts.\n");
+    }
+
     /** While the operator is down, the conditions still report a healthy pool. */
     @Test
     void shouldFindProblemsThatTheConditionsOfThePoolLack() throws IOException {
