@@ -55,7 +55,7 @@ public sealed interface PoolDeletion {
         }
         return new Blocked("The pool holds tables without a Table resource: "
                 + names(tables.stream().map(TableState::name).sorted().toList())
-                + ". Delete them through the DynamoDB API, or annotate the pool with"
+                + ". Apply their manifests and delete the resources, or annotate the pool with"
                 + " tepui.dev/deletion-policy: retain to stop it and keep its volumes.");
     }
 
