@@ -130,4 +130,4 @@ jobs:
           cosign sign-blob --yes --bundle SHA256SUMS.sigstore.json SHA256SUMS
           options=(--verify-tag --generate-notes --title "Tepui $VERSION")
           if [[ $VERSION == *-* ]]; then options+=(--prerelease); fi
-          gh release create "$GITHUB_REF_NAME" "${options[@]}" SHA256SUMS* install.yaml tepui-*
+          gh release create "$GITHUB_REF_NAME" "${options[@]}" SHA256SUMS* ./*.yaml tepui-*
