@@ -41,7 +41,7 @@ class ArchitectureTest {
                 .layer("metrics")
                 .definedBy(BASE + ".metrics..")
                 .layer("reconcilers")
-                .definedBy(BASE + ".pool..", BASE + ".table..", BASE + ".provisioning..")
+                .definedBy(BASE + ".pool..", BASE + ".table..", BASE + ".backup..", BASE + ".provisioning..")
                 .layer("apply")
                 .definedBy(BASE + ".apply..")
                 .layer("status")

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -26,7 +25,6 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * Tests that DAX clients continue while leaders are killed: no write is lost, and no strongly consistent read is stale.
  */
 @SystemTest
-@Tag("story")
 @Timeout(240)
 class AcceleratorTest {
     private static final int MEMBERS = 3;

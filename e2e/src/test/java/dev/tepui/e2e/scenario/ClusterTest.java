@@ -18,7 +18,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
 @ExtendWith({TestRepetition.class, SharedCluster.class})
-@Tag("story")
 @Tag("shared-cluster")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 public @interface ClusterTest {}

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -40,7 +39,6 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
  * on the released commit.
  */
 @SystemTest
-@Tag("story")
 @Timeout(360)
 class UpgradeTest {
     private static final String RELEASED = "b0b7db4";
