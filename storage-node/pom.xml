@@ -79,7 +79,7 @@
       <artifactId>jraft-core</artifactId>
       <version>${jraft.version}</version>
       <exclusions>
-        <!-- JRaft's own transport. The members use Netty directly, see docs/decisions/connections.md. -->
+        <!-- JRaft's own transport. The members use Netty directly, see docs/decisions/networking.md. -->
         <exclusion>
           <groupId>com.alipay.sofa</groupId>
           <artifactId>bolt</artifactId>

@@ -12,11 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the links and commands in the manual. */
 class ManualTest {
     private static final Path ROOT = ProjectFiles.find().root();
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+    private static final Pattern PAGE = Pattern.compile("docs/[a-z/-]+\\.md");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
     static List<Path> pages() throws IOException {
@@ -48,6 +51,22 @@ class ManualTest {
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"admin-api", "cli", "crds", "e2e", "images", "junit", "operator", "storage-node"})
+    void shouldHaveEveryPageThatTheCodeNames(String module) throws IOException {
+        List<String> missing = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
+            for (Path file :
+                    files.filter(file -> file.toString().endsWith(".java")).toList()) {
+                PAGE.matcher(Files.readString(file))
+                        .results()
+                        .filter(page -> !Files.exists(ROOT.resolve(page.group())))
+                        .forEach(page -> missing.add(file.getFileName() + ": " + page.group()));
+            }
+        }
+        assertThat(missing).isEmpty();
     }
 
     @Test

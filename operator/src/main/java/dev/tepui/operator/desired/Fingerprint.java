@@ -5,10 +5,7 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.tepui.operator.naming.Sha256;
 
 /** Computes a short hash of a value's canonical JSON, to detect changes. */
 public final class Fingerprint {
@@ -22,10 +19,8 @@ public final class Fingerprint {
 
     public static String of(Object value) {
         try {
-            byte[] json = CANONICAL.writeValueAsString(value).getBytes(StandardCharsets.UTF_8);
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(json);
-            return HexFormat.of().formatHex(digest).substring(0, CHARS);
-        } catch (JsonProcessingException | NoSuchAlgorithmException e) {
+            return Sha256.of(CANONICAL.writeValueAsString(value)).substring(0, CHARS);
+        } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot compute the fingerprint of an object", e);
         }
     }

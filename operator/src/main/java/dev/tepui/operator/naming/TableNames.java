@@ -1,9 +1,5 @@
 package dev.tepui.operator.naming;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -40,16 +36,7 @@ public final class TableNames {
         int readableMax = RESOURCE_NAME_MAX_CHARS - HASH_CHARS - 1;
         String cut =
                 readable.substring(0, Math.min(readable.length(), readableMax)).replaceAll("-+$", "");
-        String hash = sha256(tableName).substring(0, HASH_CHARS);
+        String hash = Sha256.of(tableName).substring(0, HASH_CHARS);
         return cut.isEmpty() ? "t-" + hash : cut + "-" + hash;
-    }
-
-    private static String sha256(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("The Java runtime does not support SHA-256", e);
-        }
     }
 }

@@ -12,17 +12,14 @@ import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Sha256;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.ObservedTls;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,8 +76,8 @@ public record TlsPlan(Optional<MemberTls> members, Optional<MemberTls.Step> step
 
     /** Computes the {@code settled} argument of {@link MemberTls#step}. */
     static boolean isSettled(MemberTls state, ObservedPool observed) {
-        String certificate = hash(state.certificates().current().certificate());
-        String trusted = hash(state.certificates().bundle());
+        String certificate = Sha256.of(state.certificates().current().certificate());
+        String trusted = Sha256.of(state.certificates().bundle());
         return observed.allResponded()
                 && observed.statuses().stream()
                         .map(NodeStatus::tls)
@@ -172,14 +169,5 @@ public record TlsPlan(Optional<MemberTls> members, Optional<MemberTls.Step> step
     /** Whether members without a certificate may be running. */
     public static boolean mayHaveRunningMembers(ObservedPool observed) {
         return !observed.statefulSets().isEmpty() || Member.areBootstrapped(observed.pool());
-    }
-
-    private static String hash(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("The Java runtime does not support SHA-256", e);
-        }
     }
 }

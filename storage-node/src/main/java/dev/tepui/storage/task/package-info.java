@@ -1,2 +1,2 @@
-/** Health, failure reporting and blocking waits of the node's background tasks. */
+/** Utilities of all layers: the health and failures of background tasks, blocking waits, and file operations. */
 package dev.tepui.storage.task;

@@ -44,7 +44,7 @@ class AuthenticationTest {
     private static final int ROUNDS = Integer.getInteger("rounds", Boolean.getBoolean(Slow.PROPERTY) ? 3_000 : 600);
     private static final int CLIENTS = 12;
 
-    /** A member serves a read locally if the leader takes this long; see docs/decisions/fresh-reads.md. */
+    /** A member serves a read locally if the leader takes this long; see docs/decisions/replication.md. */
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(1);
 
     /** One in this many logins is by a new user, who is looked up in the index. */

@@ -1,17 +1,13 @@
 package dev.tepui.storage.api.access;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -114,10 +110,8 @@ public final class GrantCacheFile {
                 .forEach(right -> text.append(line(right, now))
                         .append(right.allowed() ? "" : DENIED)
                         .append('\n'));
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(temporary, text, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException rejected) {
             LOG.warn(
                     "cannot save the permission cache for the next start file={} reason={}", file, rejected.toString());

@@ -104,9 +104,9 @@ public final class PeerGrantExchange {
         BinaryWriter out = new BinaryWriter(128)
                 .putByte(kind.code())
                 .putString(question.namespace())
-                .putString(question.serviceAccount())
-                .putVarint(question.grants().size());
-        question.grants().forEach(grant -> out.putString(grant.right().name()).putOptionalString(grant.table()));
+                .putString(question.serviceAccount());
+        out.putList(
+                question.grants(), grant -> out.putString(grant.right().name()).putOptionalString(grant.table()));
         return out.toByteArray();
     }
 

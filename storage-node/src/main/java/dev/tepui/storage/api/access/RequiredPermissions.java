@@ -20,7 +20,7 @@ import dev.tepui.storage.api.partiql.ParsedStatement;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.api.stream.StreamOperations;
 import dev.tepui.storage.model.identity.Permission;
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -65,7 +65,7 @@ final class RequiredPermissions {
 
     /** @param region the region in ARNs */
     RequiredPermissions(String region) {
-        arnStart = "arn:aws:dynamodb:" + region + ":" + Principal.ACCOUNT + ":" + TABLE;
+        arnStart = ResourceArns.of(region, TABLE);
         items();
         planned.addAll(entries.keySet());
         bulkPuts(region);

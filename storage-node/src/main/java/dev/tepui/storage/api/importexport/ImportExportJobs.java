@@ -9,6 +9,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
@@ -35,7 +36,7 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
 
     /** The ARN of a table. */
     String tableArn(String name) {
-        return "arn:aws:dynamodb:" + region + ":000000000000:table/" + name;
+        return ResourceArns.ofTable(region, name);
     }
 
     long now() {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.scaling;
 
+import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.ScalableTarget.ScheduledAction;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -9,10 +10,8 @@ import java.util.UUID;
 
 /** Builds the ARNs of scalable targets, scaling policies, scheduled actions and alarms, as AWS would. */
 record Arns(String region) {
-    private static final String ACCOUNT = "000000000000";
-
     /** The service-linked role that scales tables. AWS reports it for every target, and clients require it. */
-    static final String ROLE = "arn:aws:iam::" + ACCOUNT
+    static final String ROLE = "arn:aws:iam::" + Principal.ACCOUNT
             + ":role/aws-service-role/dynamodb.application-autoscaling.amazonaws.com"
             + "/AWSServiceRoleForApplicationAutoScaling_DynamoDBTable";
 
@@ -22,7 +21,8 @@ record Arns(String region) {
 
     /** The ARN of a target. */
     String of(ScalableTarget target) {
-        return "arn:aws:application-autoscaling:" + region + ":" + ACCOUNT + ":scalable-target/" + target.id();
+        return "arn:aws:application-autoscaling:" + region + ":" + Principal.ACCOUNT + ":scalable-target/"
+                + target.id();
     }
 
     /** The {@link ScalableTarget#id} in a target's ARN, whose region and account are ignored. */
@@ -32,14 +32,14 @@ record Arns(String region) {
 
     /** The ARN of a target's policy. */
     String ofPolicy(ScalableTarget target) {
-        return "arn:aws:autoscaling:" + region + ":" + ACCOUNT + ":scalingPolicy:"
+        return "arn:aws:autoscaling:" + region + ":" + Principal.ACCOUNT + ":scalingPolicy:"
                 + target.policy().id() + ":" + resource(target) + ":policyName/"
                 + target.policy().name();
     }
 
     /** The ARN of a target's scheduled action. */
     String of(ScalableTarget target, ScheduledAction action) {
-        return "arn:aws:autoscaling:" + region + ":" + ACCOUNT + ":scheduledAction:" + action.id() + ":"
+        return "arn:aws:autoscaling:" + region + ":" + Principal.ACCOUNT + ":scheduledAction:" + action.id() + ":"
                 + resource(target) + ":scheduledActionName/" + action.name();
     }
 
@@ -55,7 +55,7 @@ record Arns(String region) {
             String name = "TargetTracking-" + target.of().resourceId() + "-" + kind + "-" + id;
             out.beginObject()
                     .member("AlarmName", name)
-                    .member("AlarmARN", "arn:aws:cloudwatch:" + region + ":" + ACCOUNT + ":alarm:" + name)
+                    .member("AlarmARN", "arn:aws:cloudwatch:" + region + ":" + Principal.ACCOUNT + ":alarm:" + name)
                     .endObject();
         }
         out.endArray();

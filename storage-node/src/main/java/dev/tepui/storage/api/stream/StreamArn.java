@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.stream;
 
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.wire.error.ApiError;
 
 /**
@@ -8,7 +9,6 @@ import dev.tepui.storage.wire.error.ApiError;
  * @param label see {@link dev.tepui.storage.model.table.TableStream}
  */
 record StreamArn(String table, String label) implements Comparable<StreamArn> {
-    private static final String ACCOUNT = "000000000000";
 
     /** Parses an ARN of a request, and rejects a value that is not the ARN of a stream. */
     static StreamArn of(String arn) {
@@ -39,6 +39,6 @@ record StreamArn(String table, String label) implements Comparable<StreamArn> {
 
     /** The ARN of the stream's table in a region. */
     String tableIn(String region) {
-        return "arn:aws:dynamodb:" + region + ":" + ACCOUNT + ":table/" + table;
+        return ResourceArns.ofTable(region, table);
     }
 }

@@ -54,8 +54,9 @@ public record BulkJournal(ObjectStore store, String pool, String job) {
 
     /** Stores a listing under a name that is made of a random {@code id}. */
     public BulkProgress.Input putInput(List<ObjectStore.Entry> objects, UUID id) {
-        BinaryWriter out = new BinaryWriter(1024).putByte(VERSION).putVarint(objects.size());
-        objects.forEach(
+        BinaryWriter out = new BinaryWriter(1024).putByte(VERSION);
+        out.putList(
+                objects,
                 object -> out.putString(object.name()).putVarint(object.bytes()).putString(object.etag()));
         String listing = "input-" + id;
         store.put(path(listing), out.toByteArray());

@@ -55,8 +55,8 @@ public final class ArchiveWriter {
         List<Change> written = changes.stream()
                 .filter(change -> change.cause() != Change.Cause.BACKFILL)
                 .toList();
-        BinaryWriter out = new BinaryWriter(1 << 16).putVarint(written.size());
-        written.forEach(change -> ChangeCodec.put(out, withoutOldItem(change)));
+        BinaryWriter out = new BinaryWriter(1 << 16);
+        out.putList(written, change -> ChangeCodec.put(out, withoutOldItem(change)));
         directory.write(new ArchiveFile.Changes(after, upTo, lastMillis), out);
     }
 

@@ -4,11 +4,11 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.item.Digests;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdCompressor;
 import io.airlift.compress.zstd.ZstdDecompressor;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 
 /**
  * Encodes and decodes the envelope of every archive object: {@code 01 · name · length of the content varint · content
@@ -37,8 +37,9 @@ final class FileCodec {
         int room = compressor.maxCompressedLength(content.size());
         byte[] out = Arrays.copyOf(header, header.length + room + CHECKSUM_BYTES);
         int end = header.length + compressor.compress(content.buffer(), 0, content.size(), out, header.length, room);
-        byte[] checksum =
-                new BinaryWriter(CHECKSUM_BYTES).putInt(checksum(out, end)).toByteArray();
+        byte[] checksum = new BinaryWriter(CHECKSUM_BYTES)
+                .putInt(Digests.crc32c(out, end))
+                .toByteArray();
         System.arraycopy(checksum, 0, out, end, CHECKSUM_BYTES);
         return Arrays.copyOf(out, end + CHECKSUM_BYTES);
     }
@@ -57,7 +58,7 @@ final class FileCodec {
         }
         try {
             int end = object.length - CHECKSUM_BYTES;
-            if (end < 0 || new BinaryReader(object, end).getInt() != checksum(object, end)) {
+            if (end < 0 || new BinaryReader(object, end).getInt() != Digests.crc32c(object, end)) {
                 throw new EncodingException("its checksum is wrong");
             }
             BinaryReader in = new BinaryReader(object);
@@ -90,11 +91,5 @@ final class FileCodec {
     static ObjectStoreException damaged(String name, RuntimeException cause) {
         return new ObjectStoreException(
                 ObjectStoreException.Kind.DAMAGED, "cannot use " + name + ": " + cause.getMessage(), cause);
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -30,11 +30,8 @@ public record PoolInventory(long heartbeatMillis, List<TableLineage> tables, Map
     }
 
     BinaryWriter encode() {
-        BinaryWriter out = new BinaryWriter(1_024)
-                .putByte(VERSION)
-                .putVarint(heartbeatMillis)
-                .putVarint(tables.size());
-        tables.forEach(table -> TakeoverCodec.put(out, table));
+        BinaryWriter out = new BinaryWriter(1_024).putByte(VERSION).putVarint(heartbeatMillis);
+        out.putList(tables, table -> TakeoverCodec.put(out, table));
         TakeoverCodec.putSuperseded(out, superseded);
         return out;
     }

@@ -84,8 +84,7 @@ public record PoolState(long writtenAtMillis, List<RestorableTable> tables, List
                 BackupCodec.put(out, one.window());
             }
         }
-        out.putVarint(takenOver.size());
-        takenOver.forEach(out::putString);
+        out.putStrings(takenOver);
     }
 
     static PoolState get(BinaryReader in) {

@@ -2,6 +2,7 @@ package dev.tepui.storage.archive.importexport;
 
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.wire.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class DataFiles {
         String name = folder.data(part + "/" + files, compressed, format.extension() + ".gz");
         bucket.put(name, compressed);
         files++;
-        byte[] checksum = ExportFolder.digest("MD5", compressed);
+        byte[] checksum = Digests.md5(compressed);
         manifest.beginObject()
                 .member("itemCount", items)
                 .member("md5Checksum", Base64.getEncoder().encodeToString(checksum))

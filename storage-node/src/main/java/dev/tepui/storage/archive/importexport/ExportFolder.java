@@ -1,9 +1,7 @@
 package dev.tepui.storage.archive.importexport;
 
+import dev.tepui.storage.model.item.Digests;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The object names of an export, in DynamoDB's layout.
@@ -57,25 +55,12 @@ public record ExportFolder(String prefix, String export, boolean ofChanges) {
      * @param extension the extension without the leading dot
      */
     String data(String part, byte[] content, String extension) {
-        byte[] name = digest("SHA-256", (export + "/" + part).getBytes(StandardCharsets.UTF_8), content);
+        byte[] name = Digests.sha256(export + "/" + part, content);
         BigInteger number = new BigInteger(1, name);
         StringBuilder letters = new StringBuilder(NAME_LENGTH);
         for (int i = 0; i < NAME_LENGTH; i++) {
             letters.append(BASE_32.charAt(number.shiftRight(5 * i).intValue() & 31));
         }
         return root() + (ofChanges ? "" : export + "/") + "data/" + letters + "." + extension;
-    }
-
-    /** A digest of several parts. */
-    static byte[] digest(String algorithm, byte[]... parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance(algorithm);
-            for (byte[] part : parts) {
-                digest.update(part);
-            }
-            return digest.digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("the JVM lacks a required digest algorithm", e);
-        }
     }
 }

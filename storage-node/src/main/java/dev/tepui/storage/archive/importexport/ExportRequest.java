@@ -1,5 +1,6 @@
 package dev.tepui.storage.archive.importexport;
 
+import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.shape.Structure;
 import java.time.Instant;
@@ -94,7 +95,7 @@ public record ExportRequest(
 
     /** Returns the content of a manifest's checksum file. */
     public static byte[] checksum(byte[] manifest) {
-        return Base64.getEncoder().encode(ExportFolder.digest("MD5", manifest));
+        return Base64.getEncoder().encode(Digests.md5(manifest));
     }
 
     private static String text(long millis) {

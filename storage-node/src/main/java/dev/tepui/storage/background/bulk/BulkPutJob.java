@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Puts the records in files of a bucket into an existing table. The first part lists the input, and the objects are
  * then dealt out to the parts in turn. The final step writes the manifest, also for a job that was stopped. See
- * docs/decisions/bulk-puts.md.
+ * docs/decisions/backup-and-restore.md.
  */
 public final class BulkPutJob implements JobWork {
     /**

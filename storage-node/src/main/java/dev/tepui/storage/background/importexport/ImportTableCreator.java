@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -28,7 +29,7 @@ import java.util.random.RandomGenerator;
 record ImportTableCreator(
         Tables tables, Groups groups, Provisioning provisioning, String region, RandomGenerator random) {
     String importArn(Job job, String table) {
-        return "arn:aws:dynamodb:" + region + ":000000000000:table/" + table + "/import/" + job.id();
+        return ResourceArns.ofTable(region, table) + "/import/" + job.id();
     }
 
     /** Creates the table and returns its number once the job has recorded it. Idempotent. */

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * starts an election on its own replica of the new group, and reports to the catalogue once the new group responds.
  *
  * <p>The coordinator is stateless. The plan is stored in the placement and every step is idempotent, so a new leader
- * can resume after a failover. See docs/decisions/splits.md.
+ * can resume after a failover. See docs/decisions/sharding.md.
  */
 public final class SplitCoordinator implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(SplitCoordinator.class);
@@ -144,7 +143,9 @@ public final class SplitCoordinator implements Worker {
                     if (closed || tries >= TRIES) {
                         throw new OperationalException("group " + planned.group() + " cannot be split yet: " + reply);
                     }
-                    return afterPause(() -> split(leader, planned, child, tries + 1));
+                    return parts.scheduler()
+                            .after(PAUSE_MILLIS)
+                            .thenCompose(over -> split(leader, planned, child, tries + 1));
                 });
     }
 
@@ -156,7 +157,7 @@ public final class SplitCoordinator implements Worker {
     private CompletionStage<Void> awaitNewGroup(int child, int tries) {
         Optional<Replica> replica = parts.replica().apply(child);
         if (replica.isEmpty() && !closed && tries < TRIES) {
-            return afterPause(() -> awaitNewGroup(child, tries + 1));
+            return parts.scheduler().after(PAUSE_MILLIS).thenCompose(over -> awaitNewGroup(child, tries + 1));
         }
         replica.filter(own -> own.leader().isEmpty()).ifPresent(Replica::campaign);
         return parts.groups().read(child, new Read.GetTime(1), true).thenAccept(response -> {});
@@ -177,11 +178,5 @@ public final class SplitCoordinator implements Worker {
                             split.firstHash(),
                             split.index());
                 });
-    }
-
-    private <T> CompletionStage<T> afterPause(Supplier<CompletionStage<T>> step) {
-        CompletableFuture<Void> pause = new CompletableFuture<>();
-        parts.scheduler().schedule(() -> pause.complete(null), PAUSE_MILLIS);
-        return pause.thenCompose(over -> step.get());
     }
 }

@@ -42,8 +42,7 @@ final class RunnerStateCodec {
         }
         out.putVarint(state.unapplied().count());
         if (!keys.isEmpty()) {
-            out.putVarint(keys.size());
-            keys.forEach(out::putString);
+            out.putStrings(keys);
         }
         return new Bytes(out.toByteArray());
     }
@@ -75,8 +74,7 @@ final class RunnerStateCodec {
     }
 
     private static void put(BinaryWriter out, List<Segment> segments) {
-        out.putVarint(segments.size());
-        segments.forEach(segment -> put(out, segment));
+        out.putList(segments, segment -> put(out, segment));
     }
 
     private static void put(BinaryWriter out, Segment segment) {

@@ -193,18 +193,12 @@ public final class AntiEntropyScheduler implements AutoCloseable {
 
         @Override
         public void settle() {
-            pause(Math.min(SETTLING_MAX_MILLIS, parts.periodMillis()));
+            await(parts.runner().after(Math.min(SETTLING_MAX_MILLIS, parts.periodMillis())));
         }
 
         @Override
         public long nowMillis() {
             return parts.poolMillis().get().orElseGet(parts.runner().machine()::epochMillis);
-        }
-
-        private void pause(long millis) {
-            CompletableFuture<Void> over = new CompletableFuture<>();
-            parts.runner().schedule(() -> over.complete(null), millis);
-            await(over);
         }
     }
 }

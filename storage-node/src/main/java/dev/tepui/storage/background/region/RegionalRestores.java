@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Decides this region's part in restoring a global table in place. Pure. See docs/decisions/restore-in-place.md.
+ * Decides this region's part in restoring a global table in place. Pure. See docs/decisions/backup-and-restore.md.
  *
  * @param here this region
  * @param announced the restores of all tables that each region announced last

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.sink;
 
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Numbers;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
@@ -38,7 +39,7 @@ final class ChangeEvents {
     ChangeEvents(Table table, ViewType viewType, String region) {
         this.region = region;
         records = new StreamRecordJson(table, viewType, region);
-        source = URI.create("arn:aws:dynamodb:" + region + ":000000000000:table/" + table.name());
+        source = URI.create(ResourceArns.ofTable(region, table.name()));
     }
 
     /** Returns the event for a change in a group. Deterministic. */

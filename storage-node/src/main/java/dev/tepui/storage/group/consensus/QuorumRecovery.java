@@ -3,7 +3,7 @@ package dev.tepui.storage.group.consensus;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** What the consensus engine offers for groups that have lost quorum. See docs/decisions/forced-recovery.md. */
+/** What the consensus engine offers for groups that have lost quorum. See docs/decisions/membership.md. */
 public interface QuorumRecovery {
     /**
      * A member's recovery epoch.

@@ -2,12 +2,11 @@ package dev.tepui.storage.group.encryption;
 
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,8 +37,8 @@ final class KeyFiles {
         }
         try (Stream<Path> files = Files.list(directory)) {
             // The previous process may have died before it synced, and new data will depend on these keys.
-            sync(directory.getParent());
-            sync(directory);
+            DurableFiles.syncDirectory(directory.getParent());
+            DurableFiles.syncDirectory(directory);
             for (Path file : files.toList()) {
                 if (file.toString().endsWith(UNFINISHED)) {
                     Files.delete(file);
@@ -57,26 +56,15 @@ final class KeyFiles {
         Path file = directory.resolve(name);
         Path unfinished = directory.resolve(name + UNFINISHED);
         try {
-            if (!Files.exists(directory)) {
-                Files.createDirectories(directory);
-                sync(directory.getParent());
-            }
-            try (FileChannel channel = FileChannel.open(
-                    unfinished,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING)) {
-                writeAll(channel, content);
-            }
+            DurableFiles.createDirectories(directory);
+            DurableFiles.write(unfinished, content);
             if (Files.exists(file)) {
                 try (FileChannel before = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                    Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-                    sync(directory);
-                    writeAll(before, new byte[(int) before.size()]);
+                    DurableFiles.rename(unfinished, file);
+                    DurableFiles.write(before, new byte[(int) before.size()]);
                 }
             } else {
-                Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-                sync(directory);
+                DurableFiles.rename(unfinished, file);
             }
         } catch (IOException e) {
             throw new StoreException("cannot write the key " + file + ": " + FailureText.of(e), e, true);
@@ -88,29 +76,14 @@ final class KeyFiles {
         Path gone = directory.resolve(name + UNFINISHED);
         try {
             // Rename first, because a half-overwritten key would prevent the next process from starting.
-            Files.move(file, gone, StandardCopyOption.ATOMIC_MOVE);
-            sync(directory);
+            DurableFiles.rename(file, gone);
             try (FileChannel channel = FileChannel.open(gone, StandardOpenOption.WRITE)) {
-                writeAll(channel, new byte[(int) channel.size()]);
+                DurableFiles.write(channel, new byte[(int) channel.size()]);
             }
             Files.delete(gone);
-            sync(directory);
+            DurableFiles.syncDirectory(directory);
         } catch (IOException e) {
             throw new StoreException("cannot destroy the key " + file + ": " + FailureText.of(e), e, true);
-        }
-    }
-
-    private static void writeAll(FileChannel channel, byte[] content) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(content);
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
-        channel.force(true);
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-            entries.force(true);
         }
     }
 }

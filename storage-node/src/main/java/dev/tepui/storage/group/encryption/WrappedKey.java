@@ -3,13 +3,13 @@ package dev.tepui.storage.group.encryption;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.item.Digests;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * A data key wrapped with each of the pool's keys, so that any of them can unwrap it. On disk and in the object store,
@@ -97,12 +97,12 @@ record WrappedKey(List<Copy> copies) {
                     .putRaw(copy.nonce())
                     .putRaw(copy.sealed());
         }
-        return out.putInt(checksum(out.buffer(), out.size())).toByteArray();
+        return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
     }
 
     static WrappedKey decode(byte[] bytes) {
         int end = bytes.length - CHECKSUM_BYTES;
-        if (end < 0 || new BinaryReader(bytes, end).getInt() != checksum(bytes, end)) {
+        if (end < 0 || new BinaryReader(bytes, end).getInt() != Digests.crc32c(bytes, end)) {
             throw new EncodingException("its checksum is wrong");
         }
         BinaryReader in = new BinaryReader(bytes);
@@ -120,11 +120,5 @@ record WrappedKey(List<Copy> copies) {
                     in.getRaw(Aes.KEY_BYTES + Aes.TAG_BYTES)));
         }
         return new WrappedKey(List.copyOf(copies));
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -59,9 +59,8 @@ public record PendingBootstrap(int parent, int child, StateMachine.Position posi
                 .putByte(VERSION)
                 .putInt(parent)
                 .putLong(position.index())
-                .putLong(position.term())
-                .putVarint(voters.size());
-        voters.forEach(out::putString);
+                .putLong(position.term());
+        out.putStrings(voters);
         writes.put(Family.META, StoreLayout.bootstrap(child), out.toByteArray());
     }
 

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.item.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The manifest of an exported Raft snapshot directory: file {@code manifest}, version 01 · group 4 · index 8 · term 8 ·
@@ -35,14 +35,13 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
                 .putByte(ownership == null ? VERSION : WITH_HASHES)
                 .putInt(group)
                 .putLong(position.index())
-                .putLong(position.term())
-                .putVarint(files.size());
-        files.forEach(out::putString);
+                .putLong(position.term());
+        out.putStrings(files);
         if (ownership != null) {
             out.putBytes(ownership.encode());
         }
         byte[] content = out.toByteArray();
-        out.putInt(checksum(content, content.length));
+        out.putInt(Digests.crc32c(content, content.length));
         try (FileChannel file =
                 FileChannel.open(directory.resolve(FILE), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = ByteBuffer.wrap(out.toByteArray());
@@ -76,17 +75,11 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
         }
         byte[] ownership = version == VERSION ? null : in.getBytes();
         int length = in.position();
-        if (in.getInt() != checksum(bytes, length)) {
+        if (in.getInt() != Digests.crc32c(bytes, length)) {
             throw new EncodingException("damaged manifest of the snapshot in " + directory);
         }
         in.expectEnd();
         return new SnapshotManifest(
                 group, position, List.copyOf(files), ownership == null ? null : HashOwnership.decode(group, ownership));
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -3,7 +3,7 @@ package dev.tepui.storage.group.vector;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
-import java.util.zip.CRC32C;
+import dev.tepui.storage.model.item.Digests;
 
 /**
  * The file format of an HNSW index. It contains neither keys nor vectors. A change of the layout, of the
@@ -26,13 +26,13 @@ record SavedHnswIndex(int width, long[] fingerprints, HnswLinks links) {
             out.putLong(fingerprint);
         }
         links.write(out);
-        return out.putInt(checksum(out.buffer(), out.size())).toByteArray();
+        return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
     }
 
     /** Throws {@link EncodingException} if the content is damaged or has another version. */
     static SavedHnswIndex decode(byte[] content) {
         int end = content.length - Integer.BYTES;
-        if (end < 0 || new BinaryReader(content, end).getInt() != checksum(content, end)) {
+        if (end < 0 || new BinaryReader(content, end).getInt() != Digests.crc32c(content, end)) {
             throw new EncodingException("the checksum does not match");
         }
         BinaryReader in = new BinaryReader(content);
@@ -49,11 +49,5 @@ record SavedHnswIndex(int width, long[] fingerprints, HnswLinks links) {
         in.skip(Integer.BYTES);
         in.expectEnd();
         return new SavedHnswIndex(width, fingerprints, links);
-    }
-
-    private static int checksum(byte[] content, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(content, 0, length);
-        return (int) crc.getValue();
     }
 }

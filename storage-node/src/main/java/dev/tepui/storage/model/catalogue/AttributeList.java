@@ -1,9 +1,9 @@
 package dev.tepui.storage.model.catalogue;
 
+import dev.tepui.storage.model.item.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /**
@@ -30,7 +30,7 @@ public record AttributeList(List<String> names) {
      * bytes.
      */
     public long number() {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         for (String name : names) {
             byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
             digest.update(
@@ -38,14 +38,6 @@ public record AttributeList(List<String> names) {
             digest.update(bytes);
         }
         return MARKER_BIT | ByteBuffer.wrap(digest.digest()).getLong() >>> 12;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("SHA-256 is unavailable", impossible);
-        }
     }
 
     /**

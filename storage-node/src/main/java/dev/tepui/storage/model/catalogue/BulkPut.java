@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * A job that puts the records in files of a bucket into an existing table. Unlike the parts of other jobs, its parts
- * resume from a checkpoint. See docs/decisions/bulk-puts.md.
+ * resume from a checkpoint. See docs/decisions/backup-and-restore.md.
  *
  * @param tableId the generation of the table that receives the records
  * @param token the request's ClientToken

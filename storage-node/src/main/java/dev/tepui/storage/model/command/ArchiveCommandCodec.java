@@ -55,8 +55,7 @@ public final class ArchiveCommandCodec {
     }
 
     private static void putAll(BinaryWriter out, List<ArchiveProgress> all) {
-        out.putVarint(all.size());
-        all.forEach(progress -> put(out, progress));
+        out.putList(all, progress -> put(out, progress));
     }
 
     private static List<ArchiveProgress> getAll(BinaryReader in) {
@@ -93,8 +92,7 @@ public final class ArchiveCommandCodec {
     static void put(BinaryWriter out, ReadReply.TimeIs time) {
         out.putVarint(time.index())
                 .putVarint(time.millis())
-                .putVarint(time.prepared().size());
-        time.prepared().forEach(id -> TransactionCodec.putId(out, id));
+                .putList(time.prepared(), id -> TransactionCodec.putId(out, id));
     }
 
     static ReadReply getTime(BinaryReader in) {

@@ -32,8 +32,7 @@ final class BackupsCodec {
             case Command.NoteCrash(var job, var attempt) ->
                 BackupCodec.put(CommandKind.NOTE_CRASH.put(out).putString(job), attempt);
             case Command.KeepBackups(var backups) -> {
-                CommandKind.KEEP_BACKUPS.put(out).putVarint(backups.size());
-                backups.forEach(backup -> BackupCodec.put(out, backup));
+                CommandKind.KEEP_BACKUPS.put(out).putList(backups, backup -> BackupCodec.put(out, backup));
             }
             case Command.MarkBackup(var id, var isDamaged) ->
                 CommandKind.MARK_BACKUP.put(out).putString(id).putBoolean(isDamaged);
@@ -56,8 +55,7 @@ final class BackupsCodec {
                 BackupCodec.putFailure(CommandKind.HOLD_UP_JOB.put(out).putString(job), failure);
             case Command.OfBulkPut ofBulkPut -> BulkCommandCodec.put(out, ofBulkPut);
             case Command.ForgetJobs(var jobs) -> {
-                CommandKind.FORGET_JOBS.put(out).putVarint(jobs.size());
-                jobs.forEach(out::putString);
+                CommandKind.FORGET_JOBS.put(out).putStrings(jobs);
             }
             case Command.RestartBackups(var table, var nowMillis) ->
                 CommandKind.RESTART_BACKUPS.put(out).putInt(table).putLong(nowMillis);

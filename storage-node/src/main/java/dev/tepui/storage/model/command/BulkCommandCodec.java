@@ -20,8 +20,7 @@ final class BulkCommandCodec {
         IndexCodec.putSchemas(out, command.globalIndexes());
         if (origin != null) {
             out.putString(origin.job()).putVarint(origin.part()).putVarint(origin.checkpoint());
-            out.putVarint(origin.positions().size());
-            origin.positions().forEach(out::putVarint);
+            out.putList(origin.positions(), out::putVarint);
         }
     }
 

@@ -36,7 +36,7 @@ final class CatalogueCommandCodec {
             case Command.SettleConsumers(var table, var version) ->
                 CommandKind.SETTLE_CONSUMERS.put(out).putInt(table).putVarint(version);
             case Command.ForgetStreams(var table, var labels) ->
-                CommandCodec.putStrings(CommandKind.FORGET_STREAMS.put(out).putInt(table), labels);
+                CommandKind.FORGET_STREAMS.put(out).putInt(table).putStrings(labels);
             case Command.SettleTimeToLive(var table, var version) ->
                 CommandKind.SETTLE_TIME_TO_LIVE.put(out).putInt(table).putVarint(version);
             case Command.KeepAttributeList(var list, var maxBytes) ->
@@ -88,8 +88,7 @@ final class CatalogueCommandCodec {
 
     private static void putScaled(BinaryWriter out, Command.DeclareScaledTable declare) {
         putDeclaration(out, declare.table());
-        out.putVarint(declare.targets().size());
-        declare.targets().forEach(target -> ScalingCodec.put(out, target));
+        out.putList(declare.targets(), target -> ScalingCodec.put(out, target));
     }
 
     private static ScalableTarget getTarget(BinaryReader in) {

@@ -48,8 +48,7 @@ final class ChangeLogCommandCodec {
             case Command.ChangeIndex(var index, var source, var upTo, var changes) -> {
                 ChangeCodec.putPosition(
                         CommandKind.CHANGE_INDEX.put(out).putInt(index).putInt(source), upTo);
-                out.putVarint(changes.size());
-                changes.forEach(change -> putEntryChange(out, change));
+                out.putList(changes, change -> putEntryChange(out, change));
             }
         }
     }
@@ -85,10 +84,7 @@ final class ChangeLogCommandCodec {
         } else {
             VersionTimestampCodec.put(CommandKind.CAPTURE_GLOBAL_TABLE.put(out), capture.stamping());
         }
-        out.putInt(capture.table())
-                .putVarint(capture.version())
-                .putVarint(capture.wishes().size());
-        capture.wishes().forEach(wish -> putWish(out, wish));
+        out.putInt(capture.table()).putVarint(capture.version()).putList(capture.wishes(), wish -> putWish(out, wish));
     }
 
     private static Command getCapture(BinaryReader in, VersioningSettings stampingOrNull) {

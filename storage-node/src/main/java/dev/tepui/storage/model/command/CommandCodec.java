@@ -169,14 +169,8 @@ public final class CommandCodec {
         return in;
     }
 
-    static void putStrings(BinaryWriter out, List<String> all) {
-        out.putVarint(all.size());
-        all.forEach(out::putString);
-    }
-
     static void putAll(BinaryWriter out, List<Bytes> all) {
-        out.putVarint(all.size());
-        all.forEach(bytes -> out.putBytes(bytes.array()));
+        out.putList(all, bytes -> out.putBytes(bytes.array()));
     }
 
     static List<Bytes> getAll(BinaryReader in) {

@@ -226,8 +226,7 @@ final class ExpressionCodec {
     }
 
     private static void putAll(BinaryWriter out, List<Operand> operands) {
-        out.putVarint(operands.size());
-        operands.forEach(operand -> put(out, operand));
+        out.putList(operands, operand -> put(out, operand));
     }
 
     private static List<Operand> getAll(BinaryReader in, boolean ofUpdate, int depth) {

@@ -35,8 +35,7 @@ final class ItemCommandCodec {
     }
 
     static void putAll(BinaryWriter out, List<Command.OfItem> commands) {
-        out.putVarint(commands.size());
-        commands.forEach(command -> put(out, command));
+        out.putList(commands, command -> put(out, command));
     }
 
     /** Decodes a command whose kind has already been read. */
@@ -87,8 +86,7 @@ final class ItemCommandCodec {
     }
 
     static BinaryWriter putKeys(BinaryWriter out, List<ItemKey> keys) {
-        out.putVarint(keys.size());
-        keys.forEach(key -> putKey(out, key));
+        out.putList(keys, key -> putKey(out, key));
         return out;
     }
 

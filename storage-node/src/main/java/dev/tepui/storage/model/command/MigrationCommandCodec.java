@@ -22,11 +22,12 @@ final class MigrationCommandCodec {
                         .put(out)
                         .putInt(table)
                         .putVarint(epoch)
-                        .putVarint(items.size());
-                items.forEach(item -> out.putShort(item.hash())
-                        .putBytes(item.key().array())
-                        .putOptional(item.item())
-                        .putVarint(item.sequence()));
+                        .putList(
+                                items,
+                                item -> out.putShort(item.hash())
+                                        .putBytes(item.key().array())
+                                        .putOptional(item.item())
+                                        .putVarint(item.sequence()));
                 IndexCodec.putIndexes(out, indexes);
             }
             case Command.AdvanceMigration advance ->

@@ -7,7 +7,7 @@ import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.table.LocalIndexes;
 import java.util.List;
 
-/** Declares the {@link Command}s of live migration, from pool version 12. See docs/decisions/migration-state.md. */
+/** Declares the {@link Command}s of live migration, from pool version 12. See docs/decisions/migration.md. */
 public sealed interface MigrationCommands permits Command {
 
     /** A command of a live migration. */

@@ -168,8 +168,7 @@ public final class ReadCodec {
                 } else {
                     ReadReplyKind.CHANGES_ARE.put(out);
                 }
-                out.putVarint(changes.size());
-                changes.forEach(change -> ChangeCodec.put(out, change));
+                out.putList(changes, change -> ChangeCodec.put(out, change));
                 ChangeCodec.putPosition(out, upTo);
                 ChangeCodec.putCaptures(out, captures);
             }
@@ -192,8 +191,7 @@ public final class ReadCodec {
                 }
             }
             case ReadReply.TokenTried(var groups) -> {
-                ReadReplyKind.TOKEN_TRIED.put(out).putVarint(groups.size());
-                groups.forEach(out::putInt);
+                ReadReplyKind.TOKEN_TRIED.put(out).putList(groups, out::putInt);
             }
             case ReadReply.Tried(var outcome) -> ReadReplyKind.TRIED.put(out).putBytes(CommandCodec.encode(outcome));
             case ReadReply.TransactionsAre transactions -> {

@@ -12,8 +12,7 @@ final class RecoveryCodec {
     static void put(BinaryWriter out, Command.OfRecovery command) {
         switch (command) {
             case Command.ReopenTable(var table, var numbers, var captures) ->
-                CommandCodec.putStrings(
-                        CommandKind.REOPEN_TABLE.put(out).putInt(table).putInt(numbers), captures);
+                CommandKind.REOPEN_TABLE.put(out).putInt(table).putInt(numbers).putStrings(captures);
             case Command.FinishRecovery(var epoch, var droppedTables) ->
                 putNumbers(CommandKind.FINISH_RECOVERY.put(out).putVarint(epoch), droppedTables);
         }
@@ -39,7 +38,6 @@ final class RecoveryCodec {
     }
 
     private static void putNumbers(BinaryWriter out, List<Integer> numbers) {
-        out.putVarint(numbers.size());
-        numbers.forEach(out::putInt);
+        out.putList(numbers, out::putInt);
     }
 }

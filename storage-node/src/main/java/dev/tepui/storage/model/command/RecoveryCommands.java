@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Declares the {@link Command}s that repair a pool after a forced recovery. From pool version 10. */
 public sealed interface RecoveryCommands permits Command {
-    /** A step of the repair. See docs/decisions/forced-recovery.md. */
+    /** A step of the repair. See docs/decisions/membership.md. */
     sealed interface OfRecovery extends Command {}
 
     /**

@@ -63,8 +63,7 @@ final class RegionsCodec {
     }
 
     static void put(BinaryWriter out, Reply.Replicated replicated) {
-        out.putVarint(replicated.waiting().size());
-        replicated.waiting().forEach(out::putVarint);
+        out.putList(replicated.waiting(), number -> out.putVarint(number));
         out.putVarint(replicated.taken()).putVarint(replicated.late());
     }
 

@@ -62,8 +62,7 @@ final class ReplyCodec {
                 ReplyKind.PREPARED
                         .put(putTime(out, afterMillis))
                         .putCode(STAGES, stage)
-                        .putVarint(outcomes.size());
-                outcomes.forEach(outcome -> out.putBytes(CommandCodec.encode(outcome)));
+                        .putList(outcomes, outcome -> out.putBytes(CommandCodec.encode(outcome)));
             }
             case Reply.Decided(var committed, var afterMillis) ->
                 ReplyKind.DECIDED.put(putTime(out, afterMillis)).putBoolean(committed);
@@ -76,8 +75,7 @@ final class ReplyCodec {
             case Reply.BeganTooEarly(var appliedIndex) ->
                 ReplyKind.BEGAN_TOO_EARLY.put(out).putVarint(appliedIndex);
             case Reply.WrittenAll(var outcomes) -> {
-                ReplyKind.WRITTEN_ALL.put(out).putVarint(outcomes.size());
-                outcomes.forEach(outcome -> out.putBytes(CommandCodec.encode(outcome)));
+                ReplyKind.WRITTEN_ALL.put(out).putList(outcomes, outcome -> out.putBytes(CommandCodec.encode(outcome)));
             }
             case Reply.BulkWritten written -> BulkCommandCodec.put(out, written);
             case Reply.Moved(var group) -> ReplyKind.MOVED.put(out).putInt(group);
@@ -142,8 +140,7 @@ final class ReplyCodec {
 
     private static void putFootprint(BinaryWriter out, Reply.Footprint footprint) {
         out.putVarint(footprint.oldBytes()).putVarint(footprint.newBytes());
-        out.putVarint(footprint.indexUnits().size());
-        footprint.indexUnits().forEach(out::putVarint);
+        out.putList(footprint.indexUnits(), number -> out.putVarint(number));
         out.putVarint(footprint.collectionBytes());
     }
 

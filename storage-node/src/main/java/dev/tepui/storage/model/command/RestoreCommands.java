@@ -9,7 +9,7 @@ import java.util.List;
 /** Declares the {@link Command}s of a restore in place. All need pool version 10. */
 public sealed interface RestoreCommands permits Command {
 
-    /** A step of a restore in place. See docs/decisions/restore-in-place.md. */
+    /** A step of a restore in place. See docs/decisions/backup-and-restore.md. */
     sealed interface OfRestore extends Command {}
 
     /**

@@ -27,9 +27,9 @@ final class SearchCodec {
     }
 
     static void put(BinaryWriter out, ReadReply.VectorsAre found) {
-        out.putVarint(found.nearest().size());
-        found.nearest()
-                .forEach(one -> out.putInt(Float.floatToRawIntBits(one.score()))
+        out.putList(
+                found.nearest(),
+                one -> out.putInt(Float.floatToRawIntBits(one.score()))
                         .putBytes(one.place().array())
                         .putBytes(one.entry().array()));
     }

@@ -14,8 +14,11 @@ final class SplitCodec {
             case Command.BeginSplit(var group, var firstHash) ->
                 CommandKind.BEGIN_SPLIT.put(out).putInt(group).putShort(firstHash);
             case Command.SplitGroup(var child, var firstHash, var voters) ->
-                CommandCodec.putStrings(
-                        CommandKind.SPLIT_GROUP.put(out).putInt(child).putShort(firstHash), voters);
+                CommandKind.SPLIT_GROUP
+                        .put(out)
+                        .putInt(child)
+                        .putShort(firstHash)
+                        .putStrings(voters);
             case Command.FinishSplit(var split) ->
                 CommandKind.FINISH_SPLIT
                         .put(out)

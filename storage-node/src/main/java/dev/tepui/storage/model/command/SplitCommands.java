@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Declares the {@link Command}s that split a replication group. */
 public sealed interface SplitCommands permits Command {
-    /** A command of the group split protocol. See docs/decisions/splits.md. */
+    /** A command of the group split protocol. See docs/decisions/sharding.md. */
     sealed interface OfSplitting extends Command {}
 
     /**

@@ -24,13 +24,15 @@ public final class TransactionCodec {
                 putId(CommandKind.FINISH_TRANSACTION.put(putTime(out, afterMillis)), id)
                         .putBoolean(commit);
             case Command.ForgetTransactions(var ids) -> {
-                CommandKind.FORGET_TRANSACTIONS.put(out).putVarint(ids.size());
-                ids.forEach(id -> putId(out, id));
+                CommandKind.FORGET_TRANSACTIONS.put(out).putList(ids, id -> putId(out, id));
             }
             case Command.ClaimTokens(var claims) -> {
-                CommandKind.CLAIM_TOKENS.put(out).putVarint(claims.size());
-                claims.forEach(
-                        claim -> putToken(putId(out, claim.transaction()).putInt(claim.coordinator()), claim.token()));
+                CommandKind.CLAIM_TOKENS
+                        .put(out)
+                        .putList(
+                                claims,
+                                claim -> putToken(
+                                        putId(out, claim.transaction()).putInt(claim.coordinator()), claim.token()));
             }
         }
     }
@@ -128,8 +130,7 @@ public final class TransactionCodec {
 
     /** Appends a list of group numbers. */
     public static BinaryWriter putGroups(BinaryWriter out, List<Integer> groups) {
-        out.putVarint(groups.size());
-        groups.forEach(out::putInt);
+        out.putList(groups, out::putInt);
         return out;
     }
 
@@ -139,8 +140,7 @@ public final class TransactionCodec {
     }
 
     static void putFlags(BinaryWriter out, List<Boolean> flags) {
-        out.putVarint(flags.size());
-        flags.forEach(out::putBoolean);
+        out.putList(flags, out::putBoolean);
     }
 
     static void putItems(BinaryWriter out, ReadReply.ItemsAre reply) {
@@ -155,13 +155,11 @@ public final class TransactionCodec {
     }
 
     static void putTransactions(BinaryWriter out, ReadReply.TransactionsAre reply) {
-        out.putVarint(reply.prepared().size());
-        reply.prepared()
-                .forEach(part ->
-                        putGroups(putId(out, part.transaction()).putInt(part.coordinator()), part.participants()));
+        out.putList(
+                reply.prepared(),
+                part -> putGroups(putId(out, part.transaction()).putInt(part.coordinator()), part.participants()));
         boolean marked = isMarked(reply);
-        out.putVarint(reply.committed().size());
-        reply.committed().forEach(commitment -> putCommitment(out, commitment, marked));
+        out.putList(reply.committed(), commitment -> putCommitment(out, commitment, marked));
     }
 
     /** Whether any commitment has a group time. */

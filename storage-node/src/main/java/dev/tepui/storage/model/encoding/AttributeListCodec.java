@@ -13,8 +13,7 @@ public final class AttributeListCodec {
 
     /** Appends a list. */
     public static BinaryWriter put(BinaryWriter out, AttributeList list) {
-        out.putByte(VERSION).putVarint(list.names().size());
-        list.names().forEach(out::putString);
+        out.putByte(VERSION).putStrings(list.names());
         return out;
     }
 

@@ -101,8 +101,7 @@ public final class BackupCodec {
 
     /** Appends the gaps of an archive. */
     public static void putGaps(BinaryWriter out, List<ArchiveGap> gaps) {
-        out.putVarint(gaps.size());
-        gaps.forEach(gap -> out.putLong(gap.fromMillis()).putLong(gap.untilMillis()));
+        out.putList(gaps, gap -> out.putLong(gap.fromMillis()).putLong(gap.untilMillis()));
     }
 
     /** Reads what {@link #putGaps} wrote. */
@@ -136,8 +135,7 @@ public final class BackupCodec {
 
     /** Appends the ends of an archive's groups. */
     public static void putEnds(BinaryWriter out, List<Position> ends) {
-        out.putVarint(ends.size());
-        ends.forEach(end -> ChangeCodec.putPosition(out, end));
+        out.putList(ends, end -> ChangeCodec.putPosition(out, end));
     }
 
     /** Reads what {@link #putEnds} wrote. */
@@ -161,8 +159,7 @@ public final class BackupCodec {
         put(out, job.counts());
         putFailure(out, job.failure());
         if (!job.crashes().isEmpty()) {
-            out.putVarint(job.crashes().size());
-            job.crashes().forEach(attempt -> put(out, attempt));
+            out.putList(job.crashes(), attempt -> put(out, attempt));
         }
     }
 

@@ -4,6 +4,8 @@ import dev.tepui.storage.model.code.CodeTable;
 import dev.tepui.storage.model.item.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.Consumer;
 
 /** A growable byte buffer with the primitives that all binary formats are built from. Not thread-safe. */
 public final class BinaryWriter {
@@ -85,6 +87,17 @@ public final class BinaryWriter {
     /** A string as length-prefixed UTF-8. */
     public BinaryWriter putString(String text) {
         return putBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The number of elements, then each element, which {@code element} appends to this writer. */
+    public <T> BinaryWriter putList(Collection<T> elements, Consumer<? super T> element) {
+        putVarint(elements.size());
+        elements.forEach(element);
+        return this;
+    }
+
+    public BinaryWriter putStrings(Collection<String> strings) {
+        return putList(strings, this::putString);
     }
 
     /** A presence byte, then the string. */

@@ -74,8 +74,7 @@ public final class IndexCodec {
     }
 
     static void putAttributes(BinaryWriter out, List<AttributeDefinition> attributes) {
-        out.putVarint(attributes.size());
-        attributes.forEach(attribute -> putAttribute(out, attribute));
+        out.putList(attributes, attribute -> putAttribute(out, attribute));
     }
 
     static List<AttributeDefinition> getAttributes(BinaryReader in) {
@@ -142,8 +141,7 @@ public final class IndexCodec {
 
     /** Appends index schemas. The number of a vector index is written negated, and its additional fields follow. */
     public static void putSchemas(BinaryWriter out, List<IndexSchema> schemas) {
-        out.putVarint(schemas.size());
-        schemas.forEach(schema -> putSchema(out, schema));
+        out.putList(schemas, schema -> putSchema(out, schema));
     }
 
     /** Appends one index schema. */
@@ -194,9 +192,9 @@ public final class IndexCodec {
                 .putString(index.vectorAttribute())
                 .putVarint(index.dimensions())
                 .putCode(EnumCodes.DISTANCE_FUNCTION, index.distanceFunction())
-                .putVarint(index.searchSchema().size());
-        index.searchSchema()
-                .forEach(element -> out.putString(element.attribute()).putCode(EnumCodes.SEARCH_ROLE, element.role()));
+                .putList(
+                        index.searchSchema(),
+                        element -> out.putString(element.attribute()).putCode(EnumCodes.SEARCH_ROLE, element.role()));
         putProjection(out, index.projection());
     }
 
@@ -224,8 +222,7 @@ public final class IndexCodec {
 
     static void putProjection(BinaryWriter out, Projection projection) {
         out.putCode(EnumCodes.PROJECTION_TYPE, projection.type());
-        out.putVarint(projection.nonKeyAttributes().size());
-        projection.nonKeyAttributes().forEach(out::putString);
+        out.putStrings(projection.nonKeyAttributes());
     }
 
     static Projection getProjection(BinaryReader in) {

@@ -204,8 +204,7 @@ public final class ItemCodec {
             }
             case AttributeValue.M(var entries) -> putEntries(out.putByte(M), entries, rules);
             case AttributeValue.L(var values) -> {
-                out.putByte(L).putVarint(values.size());
-                values.forEach(element -> putValue(out, element, rules));
+                out.putByte(L).putList(values, element -> putValue(out, element, rules));
             }
             case AttributeValue.Bool(var bool) -> out.putByte(bool ? TRUE : FALSE);
             case AttributeValue.Null() -> out.putByte(NULL);

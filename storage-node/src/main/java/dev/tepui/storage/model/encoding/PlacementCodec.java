@@ -40,8 +40,8 @@ public final class PlacementCodec {
     public static void put(BinaryWriter out, Placement placement) {
         putMembers(out.putVarint(placement.version()), placement.members())
                 .putVarint(placement.cells())
-                .putVarint(placement.places().size());
-        placement.places().forEach(place -> out.putVarint(place.cell()).putVarint(place.from()));
+                .putList(
+                        placement.places(), place -> out.putVarint(place.cell()).putVarint(place.from()));
     }
 
     /** Appends the split history of a placement. */
@@ -61,12 +61,13 @@ public final class PlacementCodec {
 
     /** Appends a list of splits. */
     public static BinaryWriter putSplits(BinaryWriter out, List<GroupLayout.Split> splits) {
-        out.putVarint(splits.size());
-        splits.forEach(split -> out.putInt(split.parent())
-                .putInt(split.child())
-                .putShort(split.firstHash())
-                .putVarint(split.index())
-                .putVarint(split.atMillis()));
+        out.putList(
+                splits,
+                split -> out.putInt(split.parent())
+                        .putInt(split.child())
+                        .putShort(split.firstHash())
+                        .putVarint(split.index())
+                        .putVarint(split.atMillis()));
         return out;
     }
 

@@ -63,8 +63,7 @@ public final class ReplicasCodec {
         out.putVarint(proof.equalMillis().size());
         proof.equalMillis().forEach((table, millis) -> out.putString(table).putVarint(millis));
         out.putVarint(proof.verifiedMillis()).putVarint(proof.purgeBeforeMillis());
-        out.putVarint(proof.parted().size());
-        proof.parted().forEach(out::putString);
+        out.putStrings(proof.parted());
     }
 
     /** Reads what {@link #put} wrote. */

@@ -42,8 +42,7 @@ public final class ScalingCodec {
         target.actions().values().forEach(action -> put(out, action));
         out.putVarint(target.tags().size());
         target.tags().forEach((key, value) -> out.putString(key).putString(value));
-        out.putVarint(target.activities().size());
-        target.activities().forEach(activity -> put(out, activity));
+        out.putList(target.activities(), activity -> put(out, activity));
         out.putBoolean(target.declared() != null);
         if (target.declared() != null) {
             out.putVarint(target.declared().minUnits())

@@ -110,8 +110,7 @@ final class SettingsExtensionCodec {
             out.putBoolean(replicasOrNull != null);
         }
         if (replicasOrNull != null) {
-            out.putVarint(replicasOrNull.size());
-            replicasOrNull.forEach(out::putString);
+            out.putStrings(replicasOrNull);
         }
     }
 
@@ -125,8 +124,7 @@ final class SettingsExtensionCodec {
             out.putBoolean(indexesOrNull != null);
         }
         if (indexesOrNull != null) {
-            out.putVarint(indexesOrNull.size());
-            indexesOrNull.forEach(index -> IndexCodec.putVectorIndex(out, index));
+            out.putList(indexesOrNull, index -> IndexCodec.putVectorIndex(out, index));
         }
     }
 
@@ -137,8 +135,7 @@ final class SettingsExtensionCodec {
 
     static void putInsights(BinaryWriter out, List<InsightsSetting> settingsOrNull) {
         if (settingsOrNull != null) {
-            out.putVarint(settingsOrNull.size());
-            settingsOrNull.forEach(setting -> put(out, setting));
+            out.putList(settingsOrNull, setting -> put(out, setting));
         }
     }
 

@@ -114,7 +114,7 @@ final class SinkCodec {
         putTarget(out, sink.endpoint().target());
         out.putOptionalString(sink.endpoint().credentialsSecretName())
                 .putOptionalString(sink.endpoint().deadLetterCredentialsSecretName());
-        putStrings(out, sink.selection().filterPatterns());
+        out.putStrings(sink.selection().filterPatterns());
         out.putBoolean(sink.retryPolicy().reportsItemFailures())
                 .putBoolean(sink.retryPolicy().bisectsOnFunctionError())
                 .putVarint(sink.batching().windowSeconds())
@@ -149,7 +149,7 @@ final class SinkCodec {
             case Http http -> out.putByte(HTTP).putCode(HTTP_FORMATS, http.format());
             case SinkTarget.Function(String name) -> out.putByte(FUNCTION).putString(name);
             case Kafka kafka -> {
-                putStrings(out.putByte(KAFKA), kafka.bootstrapServers());
+                out.putByte(KAFKA).putStrings(kafka.bootstrapServers());
                 out.putString(kafka.topic())
                         .putCode(KAFKA_FORMATS, kafka.format())
                         .putCode(COMPRESSIONS, kafka.compression())
@@ -172,11 +172,6 @@ final class SinkCodec {
                         in.getOptionalString());
             default -> throw new EncodingException("unknown sink target " + kind);
         };
-    }
-
-    private static void putStrings(BinaryWriter out, List<String> strings) {
-        out.putVarint(strings.size());
-        strings.forEach(out::putString);
     }
 
     private static List<String> getStrings(BinaryReader in) {

@@ -85,8 +85,7 @@ public final class TableCodec {
                 .putVarint(history.decreasedAtMillis())
                 .putVarint(history.decreases());
         out.putVarint(consumers.version());
-        out.putVarint(consumers.streams().all().size());
-        consumers.streams().all().forEach(stream -> putStream(out, stream));
+        out.putList(consumers.streams().all(), stream -> putStream(out, stream));
         IndexCodec.putTableIndexes(out, consumers.indexes().all(), GlobalIndex.class);
         SinkCodec.put(out, consumers.sinks());
         TimeToLive timeToLive = table.timeToLive();
@@ -108,8 +107,8 @@ public final class TableCodec {
         ContinuousBackups backups = table.continuousBackups();
         out.putVarint(backups.sinceMillis()).putVarint(backups.periodDays()).putVarint(backups.earliestMillis());
         List<TableArchive> archives = table.consumers().archives().all();
-        out.putVarint(archives.size());
-        archives.forEach(archive -> out.putString(archive.name()).putCode(EnumCodes.ARCHIVE_STATUS, archive.status()));
+        out.putList(
+                archives, archive -> out.putString(archive.name()).putCode(EnumCodes.ARCHIVE_STATUS, archive.status()));
     }
 
     private static Table withBackups(BinaryReader in, Table table) {
@@ -234,8 +233,7 @@ public final class TableCodec {
         }
         out.putBoolean(definition.globalIndexes() != null);
         if (definition.globalIndexes() != null) {
-            out.putVarint(definition.globalIndexes().size());
-            definition.globalIndexes().forEach(index -> IndexCodec.putGlobalIndex(out, index));
+            out.putList(definition.globalIndexes(), index -> IndexCodec.putGlobalIndex(out, index));
         }
         out.putCode(EnumCodes.BILLING_MODE, definition.billingMode());
         IndexCodec.putThroughput(out, definition.provisionedThroughput());
@@ -282,8 +280,7 @@ public final class TableCodec {
     public static void putSinks(BinaryWriter out, List<StreamSink> sinksOrNull) {
         out.putBoolean(sinksOrNull != null);
         if (sinksOrNull != null) {
-            out.putVarint(sinksOrNull.size());
-            sinksOrNull.forEach(sink -> SinkCodec.put(out, sink));
+            out.putList(sinksOrNull, sink -> SinkCodec.put(out, sink));
         }
     }
 
@@ -307,11 +304,9 @@ public final class TableCodec {
             out.putBoolean(change.deletionProtection());
         }
         putTags(out, change.tags().added());
-        out.putVarint(change.tags().removedKeys().size());
-        change.tags().removedKeys().forEach(out::putString);
+        out.putStrings(change.tags().removedKeys());
         putSpecification(out, change.stream());
-        out.putVarint(change.indexes().size());
-        change.indexes().forEach(index -> IndexCodec.putIndexChange(out, index));
+        out.putList(change.indexes(), index -> IndexCodec.putIndexChange(out, index));
         IndexCodec.putAttributes(out, change.attributes());
         putTimeToLive(out, change.timeToLive());
         SettingsExtensionCodec.put(out, version, change.continuousBackups());

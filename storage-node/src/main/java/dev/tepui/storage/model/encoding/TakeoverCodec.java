@@ -4,7 +4,6 @@ import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,8 +20,8 @@ public final class TakeoverCodec {
                 .putVarint(takeover.revision())
                 .putBoolean(takeover.isSearched())
                 .putOptionalString(takeover.problem());
-        putStrings(out, takeover.predecessors());
-        putStrings(out, takeover.declaredLost());
+        out.putStrings(takeover.predecessors());
+        out.putStrings(takeover.declaredLost());
         putSuperseded(out, takeover.superseded());
         out.putVarint(takeover.tables().size());
         for (LostTable table : takeover.tables().values()) {
@@ -33,8 +32,8 @@ public final class TakeoverCodec {
 
     /** Appends a lineage and returns {@code out}. */
     public static BinaryWriter put(BinaryWriter out, TableLineage lineage) {
-        putStrings(out.putString(lineage.name()), lineage.tableIds());
-        putStrings(out, lineage.regions());
+        out.putString(lineage.name()).putStrings(lineage.tableIds());
+        out.putStrings(lineage.regions());
         return out;
     }
 
@@ -42,11 +41,6 @@ public final class TakeoverCodec {
     public static void putSuperseded(BinaryWriter out, Map<String, Long> superseded) {
         out.putVarint(superseded.size());
         new TreeMap<>(superseded).forEach((pool, millis) -> out.putString(pool).putLong(millis));
-    }
-
-    private static void putStrings(BinaryWriter out, List<String> all) {
-        out.putVarint(all.size());
-        all.forEach(out::putString);
     }
 
     /** Reads a takeover state. */

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * A fencing token for control-plane changes. The catalogue remembers the highest token of each key and rejects every
- * command with a lower one. Used from {@link PoolFeature#FENCES} on; see docs/decisions/retries.md.
+ * command with a lower one. Used from {@link PoolFeature#FENCES} on; see docs/decisions/networking.md.
  *
  * @param key what the attempts compete for: a client's request, or something that the operator manages
  * @param token higher in each later attempt; not negative

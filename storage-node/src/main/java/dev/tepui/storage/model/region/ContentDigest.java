@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.region;
 
+import dev.tepui.storage.model.item.Digests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 
@@ -11,7 +12,7 @@ public final class ContentDigest {
     /** Stands for a deleted item, and for a digest that was not requested. */
     public static final long NONE = 0;
 
-    private final MessageDigest sha256 = SliceDigests.sha256();
+    private final MessageDigest sha256 = Digests.sha256();
 
     /** The digest of an item in the value encoding; {@link #NONE} only for null. */
     public long of(byte[] itemOrNull) {

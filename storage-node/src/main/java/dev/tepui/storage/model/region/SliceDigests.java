@@ -1,10 +1,10 @@
 package dev.tepui.storage.model.region;
 
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -20,7 +20,7 @@ public final class SliceDigests {
     public static final int COUNT = 4_096;
 
     private final long[] sums;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Digests.sha256();
 
     /** Creates the digests of an empty table. */
     public SliceDigests() {
@@ -37,14 +37,6 @@ public final class SliceDigests {
             throw new IllegalArgumentException(sums.length + " slices, not " + COUNT);
         }
         this.sums = sums.clone();
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("SHA-256 is unavailable", impossible);
-        }
     }
 
     /** Returns the zero-based slice of a key. */

@@ -4,7 +4,7 @@ import dev.tepui.storage.model.code.CodeTable;
 
 /**
  * A table's part in a restore in place. Each restore makes a new generation of the table: it has the same name and
- * settings, but its own number, identifier and items. See docs/decisions/restore-in-place.md.
+ * settings, but its own number, identifier and items. See docs/decisions/backup-and-restore.md.
  *
  * @param restore the restore that made this generation; null for the first one, and for one that has been replaced
  * @param replaces the identifier of the preceding generation in this pool; null if {@code restore} is

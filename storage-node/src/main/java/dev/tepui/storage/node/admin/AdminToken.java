@@ -1,11 +1,11 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.node.mounted.MountedFiles;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Supplier;
 
 /** The pool's bearer token for the admin API, reloaded when its file changes. Thread-safe. */
@@ -65,14 +65,6 @@ public final class AdminToken implements Supplier<String> {
         String given = authorization != null && authorization.startsWith(SCHEME)
                 ? authorization.substring(SCHEME.length())
                 : "";
-        return MessageDigest.isEqual(digest(given), digest(expected));
-    }
-
-    private static byte[] digest(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JVM has SHA-256", impossible);
-        }
+        return MessageDigest.isEqual(Digests.sha256(given), Digests.sha256(expected));
     }
 }

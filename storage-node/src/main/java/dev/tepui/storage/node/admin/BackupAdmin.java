@@ -7,6 +7,7 @@ import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.Tables;
@@ -93,7 +94,7 @@ public final class BackupAdmin {
     }
 
     private CompletionStage<BackupState> describe(Backup backup) {
-        String tableArn = TableStates.arn(region, backup.table().name());
+        String tableArn = ResourceArns.ofTable(region, backup.table().name());
         return failure(backup)
                 .thenApply(failure -> new BackupState(
                         backup.id(),

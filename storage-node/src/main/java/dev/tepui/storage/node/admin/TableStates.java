@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableTarget;
@@ -98,14 +99,9 @@ public final class TableStates {
                         : ReplicaErrors.unreplicatedChanges(table.name(), parts.region(), region));
     }
 
-    /** The ARN of a table of that name. */
-    static String arn(String region, String table) {
-        return "arn:aws:dynamodb:" + region + ":000000000000:table/" + table;
-    }
-
     /** {@code rejectionOrNull} is the reason why the declared policies were rejected. */
     CompletionStage<TableState> of(Table table, String rejectionOrNull) {
-        String arn = arn(parts.region(), table.name());
+        String arn = ResourceArns.ofTable(parts.region(), table.name());
         Catalogue known = parts.catalogue().get();
         OptionalLong now = parts.poolMillis().get();
         List<ScalableTarget> scaling = known.supports(PoolFeature.TABLE_AUTOSCALING) ? known.scalingOf(table) : null;
@@ -195,7 +191,7 @@ public final class TableStates {
                                 ageSeconds(backlog),
                                 counts.itemCount(),
                                 counts.sizeBytes(),
-                                arn(parts.region(), table.name()) + "/index/" + index.name())));
+                                ResourceArns.ofTable(parts.region(), table.name()) + "/index/" + index.name())));
     }
 
     private static String dynamoDbStatus(TableIndex.Status status) {

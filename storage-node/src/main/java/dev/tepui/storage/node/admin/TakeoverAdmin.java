@@ -7,6 +7,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import java.util.List;
 import java.util.Objects;
@@ -85,7 +86,7 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
                         lineage.name(),
                         lineage.regions(),
                         table.peer(),
-                        backup.arn(TableStates.arn(region, backup.table().name())),
+                        backup.arn(ResourceArns.ofTable(region, backup.table().name())),
                         backup.atMillis() / 1e3,
                         AdminJson.definition(backup.table())))
                 .orElseGet(() -> new HeldTable(lineage.name(), lineage.regions(), table.peer(), null, null, null));

@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.mounted;
 
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -156,8 +156,8 @@ public final class MountedFiles<T> implements Supplier<T> {
         return files;
     }
 
-    private static Map<String, String> hashes(Map<String, byte[]> files) throws NoSuchAlgorithmException {
-        MessageDigest digest = MessageDigest.getInstance("SHA-256");
+    private static Map<String, String> hashes(Map<String, byte[]> files) {
+        MessageDigest digest = Digests.sha256();
         Map<String, String> hashes = new TreeMap<>();
         files.forEach((name, content) -> hashes.put(name, HexFormat.of().formatHex(digest.digest(content))));
         return hashes;

@@ -15,7 +15,7 @@ import java.util.function.DoubleSupplier;
  * Decides which of a member's requests run now, which wait and which are rejected. Each {@link Gate} has a
  * {@link Window} of work in flight and a {@link FairQueue} in front of it. The delay of light tables at any gate
  * shrinks all windows in use, because the gates share CPUs and disks. The delay of any request shrinks the
- * {@link BackgroundBudget}. Thread-safe and non-blocking. See docs/decisions/admission.md.
+ * {@link BackgroundBudget}. Thread-safe and non-blocking. See docs/decisions/latency.md.
  */
 public final class Admission {
     /** A request waits at a gate for at most this long, which is half the timeout of a forwarded request. */

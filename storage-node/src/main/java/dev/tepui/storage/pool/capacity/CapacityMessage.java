@@ -64,8 +64,7 @@ final class CapacityMessage {
     record UsageReport(String node, List<Use> uses) {
         byte[] encode() {
             BinaryWriter out = new BinaryWriter(64 + uses.size() * USE_BYTES);
-            out.putByte(MessageKind.CAPACITY_USAGE.code()).putString(node).putVarint(uses.size());
-            uses.forEach(use -> use.put(out));
+            out.putByte(MessageKind.CAPACITY_USAGE.code()).putString(node).putList(uses, use -> use.put(out));
             return out.toByteArray();
         }
 

@@ -71,9 +71,7 @@ public record GenerationSealStep(Groups groups, LongSupplier epochMillis, Schedu
             if (prepared.isEmpty() || pollsLeft == 0) {
                 return CompletableFuture.completedFuture(prepared.isEmpty());
             }
-            CompletableFuture<Void> pause = new CompletableFuture<>();
-            scheduler.schedule(() -> pause.complete(null), POLL_MILLIS);
-            return pause.thenCompose(over -> awaitTransactions(group, prepared, pollsLeft - 1));
+            return scheduler.after(POLL_MILLIS).thenCompose(over -> awaitTransactions(group, prepared, pollsLeft - 1));
         });
     }
 }

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.catalogue.RecoveryHistory.Incarnation;
@@ -185,7 +186,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
     }
 
     private String tableArn(String name) {
-        return "arn:aws:dynamodb:" + identity.region() + ":000000000000:table/" + name;
+        return ResourceArns.ofTable(identity.region(), name);
     }
 
     private Job restore(String table, Job.Restore work) {

@@ -28,8 +28,9 @@ public record KeyTraffic(long windowMillis, KeyCounts accessed, KeyCounts thrott
         BinaryWriter out = new BinaryWriter(1024).putVarint(windowMillis);
         for (KeyCounts counts : List.of(accessed, throttled)) {
             out.putLong(Double.doubleToLongBits(counts.total()))
-                    .putVarint(counts.keys().size());
-            counts.keys().forEach(one -> out.putBytes(one.key().array()).putLong(Double.doubleToLongBits(one.count())));
+                    .putList(
+                            counts.keys(),
+                            one -> out.putBytes(one.key().array()).putLong(Double.doubleToLongBits(one.count())));
         }
         return out.toByteArray();
     }

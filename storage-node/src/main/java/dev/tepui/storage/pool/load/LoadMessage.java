@@ -64,10 +64,9 @@ final class LoadMessage {
         static final PoolLoad NONE = new PoolLoad(GroupLoads.NONE, LeaderOverrides.NONE);
 
         byte[] encode() {
-            BinaryWriter out = new BinaryWriter(64).putVarint(loads.shares().size());
-            loads.shares().forEach(share -> out.putVarint(Math.round(share * MILLION)));
-            out.putVarint(loads.fullCells().size());
-            loads.fullCells().forEach(out::putVarint);
+            BinaryWriter out = new BinaryWriter(64);
+            out.putList(loads.shares(), share -> out.putVarint(Math.round(share * MILLION)));
+            out.putList(loads.fullCells(), number -> out.putVarint(number));
             out.putVarint(shifts.shifts().size());
             shifts.shifts()
                     .forEach((group, shift) ->

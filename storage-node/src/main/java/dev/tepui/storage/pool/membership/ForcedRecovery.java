@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * This member's part in forced recoveries. It carries out a plan that includes it, and it polls the other members for a
  * recovery that it has missed. Such a member is isolated at once, and discards its data when a peer reports that the
- * recovery has finished. See docs/decisions/forced-recovery.md.
+ * recovery has finished. See docs/decisions/membership.md.
  */
 public final class ForcedRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedRecovery.class);

@@ -3,8 +3,8 @@ package dev.tepui.storage.pool.membership;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.membership.DataDirectoryException.Kind;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -12,7 +12,6 @@ import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
@@ -100,7 +99,7 @@ public final class NodeDirectory implements AutoCloseable {
             for (Path part : List.of(store(), raft(), keys(), attempts(), hnsw(), root.resolve("node"))) {
                 DirectoryTrees.delete(part);
             }
-            syncRoot();
+            DurableFiles.syncDirectory(root);
             Files.delete(file);
         } catch (IOException e) {
             throw new DataDirectoryException(
@@ -224,28 +223,9 @@ public final class NodeDirectory implements AutoCloseable {
         recovery = changed;
     }
 
-    private void syncRoot() throws IOException {
-        try (FileChannel entries = FileChannel.open(root, StandardOpenOption.READ)) {
-            entries.force(true);
-        }
-    }
-
     private void replace(String name, byte[] content) {
-        Path temporary = root.resolve(name + ".new");
         try {
-            try (FileChannel file = FileChannel.open(
-                    temporary,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.TRUNCATE_EXISTING)) {
-                ByteBuffer bytes = ByteBuffer.wrap(content);
-                while (bytes.hasRemaining()) {
-                    file.write(bytes);
-                }
-                file.force(true);
-            }
-            Files.move(temporary, root.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-            syncRoot();
+            DurableFiles.replace(root.resolve(name), content);
         } catch (IOException e) {
             throw new DataDirectoryException(
                     Kind.UNUSABLE, "cannot write to the data directory " + root + ": " + FailureText.of(e), e);

@@ -4,11 +4,11 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.PlacementCodec;
+import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * The file {@code recovery} of a data directory, which exists only after a forced recovery. On disk, never change:
@@ -49,21 +49,20 @@ record RecoveryRecord(long epoch, boolean isFenced, boolean isPending, RecoveryP
         BinaryWriter out = new BinaryWriter(512).putByte(VERSION).putVarint(epoch);
         out.putBoolean(isFenced).putBoolean(isPending).putBoolean(plan != null);
         if (plan != null) {
-            out.putVarint(plan.members().size());
-            plan.members().forEach(out::putString);
+            out.putStrings(plan.members());
             out.putVarint(plan.survivors().size());
             plan.survivors().forEach((group, host) -> out.putInt(group).putString(host));
             PlacementCodec.put(out, plan.placement());
             PlacementCodec.putHistory(out, plan.placement());
         }
-        return out.putInt(checksum(out.buffer(), out.size())).toByteArray();
+        return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
     }
 
     /** Throws {@link DataDirectoryException} unless the bytes come from {@link #encode}. */
     static RecoveryRecord decode(byte[] bytes) {
         int length = bytes.length - Integer.BYTES;
         try {
-            if (length < 1 || new BinaryReader(bytes, length).getInt() != checksum(bytes, length)) {
+            if (length < 1 || new BinaryReader(bytes, length).getInt() != Digests.crc32c(bytes, length)) {
                 throw new EncodingException("its checksum is wrong");
             }
             BinaryReader in = new BinaryReader(bytes);
@@ -91,11 +90,5 @@ record RecoveryRecord(long epoch, boolean isFenced, boolean isPending, RecoveryP
         in.getList(each -> Map.entry(each.getInt(), each.getString()))
                 .forEach(entry -> survivors.put(entry.getKey(), entry.getValue()));
         return survivors;
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -103,11 +103,12 @@ final class AntiEntropyCodec {
                 out.putOptional(next);
             }
             case AntiEntropyQuery.Missing(var items, var conflicts) -> {
-                out.putByte(conflicts.isEmpty() ? FIND : FIND_WITH_CONTENT).putVarint(items.size());
-                items.forEach(out::putVarint);
+                out.putByte(conflicts.isEmpty() ? FIND : FIND_WITH_CONTENT)
+                        .putList(items, number -> out.putVarint(number));
                 if (!conflicts.isEmpty()) {
-                    out.putVarint(conflicts.size());
-                    conflicts.forEach(conflict -> out.putVarint(conflict.item()).putLong(conflict.digest()));
+                    out.putList(
+                            conflicts,
+                            conflict -> out.putVarint(conflict.item()).putLong(conflict.digest()));
                 }
             }
         }

@@ -1,6 +1,6 @@
 package dev.tepui.storage.wire.shape;
 
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.ResourceArns;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +13,7 @@ public final class BulkOperationArn {
 
     /** The ARN of the job with an ID, or with {@code *} the pattern for all jobs. */
     public static String of(String region, String id) {
-        return "arn:aws:dynamodb:" + region + ":" + Principal.ACCOUNT + ":bulk-operation/" + id;
+        return ResourceArns.of(region, "bulk-operation/" + id);
     }
 
     /** Returns the last part of a request's BulkOperationArn; empty if that is missing or has another form. */

@@ -1,8 +1,8 @@
 package dev.tepui.storage.api.access.signature;
 
+import dev.tepui.storage.model.item.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -43,11 +43,7 @@ public final class Signatures {
 
     /** The SHA-256 of a body as it was received, in hex. */
     public static String hash(byte[] body) {
-        try {
-            return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(body));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("SHA-256 is unavailable", impossible);
-        }
+        return HEX.formatHex(Digests.sha256().digest(body));
     }
 
     /** The SHA-256 of the canonical request in hex, which is the last line of the string to sign. */

@@ -5,11 +5,10 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.wire.error.ApiError;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -67,16 +66,10 @@ record StatementToken(int range, Map<String, AttributeValue> lastKey) {
     }
 
     private static byte[] digest(StatementText statement) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(statement.text().getBytes(StandardCharsets.UTF_8));
-            Map<String, AttributeValue> parameters = new LinkedHashMap<>();
-            for (AttributeValue parameter : statement.parameters()) {
-                parameters.put(Integer.toString(parameters.size()), parameter);
-            }
-            return digest.digest(ItemCodec.encode(new Item(parameters)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
+        Map<String, AttributeValue> parameters = new LinkedHashMap<>();
+        for (AttributeValue parameter : statement.parameters()) {
+            parameters.put(Integer.toString(parameters.size()), parameter);
         }
+        return Digests.sha256(statement.text(), ItemCodec.encode(new Item(parameters)));
     }
 }

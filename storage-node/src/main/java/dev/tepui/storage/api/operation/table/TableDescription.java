@@ -3,6 +3,7 @@ package dev.tepui.storage.api.operation.table;
 import dev.tepui.storage.api.operation.RestoreSummary;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.table.CapacityHistory;
 import dev.tepui.storage.model.table.IndexDefinition;
 import dev.tepui.storage.model.table.Table;
@@ -57,7 +58,6 @@ public final class TableDescription {
         }
     }
 
-    private final String arnPrefix;
     private final LongSupplier epochMillis;
     private final TableEncryption encryption;
 
@@ -66,7 +66,6 @@ public final class TableDescription {
      * @param encryption the pool's encryption settings, including the region in ARNs
      */
     public TableDescription(LongSupplier epochMillis, TableEncryption encryption) {
-        this.arnPrefix = "arn:aws:dynamodb:" + encryption.region() + ":000000000000:table/";
         this.encryption = encryption;
         this.epochMillis = epochMillis;
     }
@@ -78,7 +77,7 @@ public final class TableDescription {
 
     /** The table's ARN. */
     public String arn(Table table) {
-        return arnPrefix + table.name();
+        return ResourceArns.ofTable(encryption.region(), table.name());
     }
 
     /** Queries every group. The result may be slightly stale. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.operation.table;
 
+import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -76,7 +77,7 @@ public record TableEncryption(String region, boolean isOn, Simulation simulation
 
     /** The ARN under which clients see the key of a region's pool. */
     public static String keyArn(String region) {
-        return "arn:aws:kms:" + region + ":000000000000:" + ALIAS;
+        return "arn:aws:kms:" + region + ":" + Principal.ACCOUNT + ":" + ALIAS;
     }
 
     private String describedKey(Table table) {
@@ -84,7 +85,7 @@ public record TableEncryption(String region, boolean isOn, Simulation simulation
         if (key == null || key.startsWith("arn:")) {
             return isOn ? arn() : key;
         }
-        return "arn:aws:kms:" + region + ":000000000000:" + (key.startsWith("alias/") ? "" : "key/") + key;
+        return "arn:aws:kms:" + region + ":" + Principal.ACCOUNT + ":" + (key.startsWith("alias/") ? "" : "key/") + key;
     }
 
     /** Writes the member SSEDescription, if the table counts as encrypted. */

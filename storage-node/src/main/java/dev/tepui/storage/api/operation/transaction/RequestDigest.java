@@ -3,11 +3,11 @@ package dev.tepui.storage.api.operation.transaction;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.model.item.Numbers;
 import dev.tepui.storage.wire.shape.Shape;
 import dev.tepui.storage.wire.shape.Structure;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +22,9 @@ public final class RequestDigest {
     private static final int BUFFERED_MAX_BYTES = 8 * 1024;
 
     private final BinaryWriter out = new BinaryWriter(512);
-    private final MessageDigest sha256;
+    private final MessageDigest sha256 = Digests.sha256();
 
-    private RequestDigest() {
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            // Every Java platform is required to support it.
-            throw new IllegalStateException(impossible);
-        }
-    }
+    private RequestDigest() {}
 
     /** The digest of a list of structures. */
     public static Bytes of(List<Structure> structures) {
@@ -67,8 +60,7 @@ public final class RequestDigest {
                 });
             }
             case List<?> list -> {
-                out.putByte('[').putVarint(list.size());
-                list.forEach(this::put);
+                out.putByte('[').putList(list, this::put);
             }
             case AttributeValue attribute -> put(attribute);
             case Bytes bytes -> out.putByte('b').putBytes(bytes.array());

@@ -2,6 +2,7 @@ package dev.tepui.storage.archive.objectstore.directory;
 
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -93,13 +93,12 @@ final class DirectoryStore implements ObjectStore {
     private void move(Path written, Path file) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                TemporaryFiles.makeDirectory(file.getParent());
+                DurableFiles.createDirectories(file.getParent());
                 if (isBehindLink(file.getParent())) {
                     throw FileErrorMapper.of(
                             Kind.DENIED, "cannot write " + file + ": its path contains a symbolic link");
                 }
-                Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-                TemporaryFiles.sync(file.getParent());
+                DurableFiles.rename(written, file);
                 return;
             } catch (NoSuchFileException removed) {
                 if (attempt == ATTEMPTS) {

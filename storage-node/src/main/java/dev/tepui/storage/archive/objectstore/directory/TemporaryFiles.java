@@ -1,11 +1,10 @@
 package dev.tepui.storage.archive.objectstore.directory;
 
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -36,8 +35,7 @@ final class TemporaryFiles {
 
     /** Writes and syncs a temporary file. The caller moves or deletes it. */
     Path write(byte[] content) throws IOException {
-        makeDirectory(directory);
-
+        DurableFiles.createDirectories(directory);
         Path file = directory.resolve(UUID.randomUUID().toString());
         boolean whole = false;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -45,11 +43,7 @@ final class TemporaryFiles {
                 // Use the file system's clock, which set the other files' times and may differ from this member's.
                 removeBefore(Files.getLastModifiedTime(file).toInstant().minus(1, ChronoUnit.DAYS));
             }
-            ByteBuffer rest = ByteBuffer.wrap(content);
-            while (rest.hasRemaining()) {
-                channel.write(rest);
-            }
-            channel.force(true);
+            DurableFiles.write(channel, content);
             whole = true;
         } finally {
             if (!whole) {
@@ -71,29 +65,6 @@ final class TemporaryFiles {
             cleanedUp.set(false);
         } catch (DirectoryIteratorException failure) {
             throw failure.getCause();
-        }
-    }
-
-    /** Creates a directory and its parents durably, so that they survive a machine crash. */
-    static void makeDirectory(Path directory) throws IOException {
-        if (Files.isDirectory(directory)) {
-            return;
-        }
-        makeDirectory(directory.getParent());
-        try {
-            Files.createDirectory(directory);
-        } catch (FileAlreadyExistsException byAnother) {
-            if (!Files.isDirectory(directory)) {
-                throw byAnother;
-            }
-        }
-        sync(directory.getParent());
-    }
-
-    /** Syncs a directory, which makes its new entries durable. */
-    static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }

@@ -2,10 +2,9 @@ package dev.tepui.storage.archive.objectstore.s3;
 
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
+import dev.tepui.storage.model.item.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.function.Function;
@@ -41,21 +40,13 @@ final class S3Store implements ObjectStore {
     public void put(String name, byte[] content) {
         String key = prefix + name;
         // Buckets with object lock require a checksum, and MD5 is the one that all stores support.
-        String md5 = Base64.getEncoder().encodeToString(md5(content));
+        String md5 = Base64.getEncoder().encodeToString(Digests.md5(content));
         call(
                 "cannot write " + key,
                 s3 -> s3.putObject(
                         put -> put.bucket(bucket).key(key).contentMD5(md5),
                         RequestBody.fromContentProvider(
                                 () -> new ByteArrayInputStream(content), content.length, "application/octet-stream")));
-    }
-
-    private static byte[] md5(byte[] content) {
-        try {
-            return MessageDigest.getInstance("MD5").digest(content);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("the JVM does not support MD5", impossible);
-        }
     }
 
     @Override

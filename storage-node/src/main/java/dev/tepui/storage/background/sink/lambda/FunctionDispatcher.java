@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Dispatches batches, which wait on the group leaders, to function instances, which are connected to any member. See
- * docs/decisions/lambda-runtime.md. Thread-safe.
+ * docs/decisions/change-data-capture.md. Thread-safe.
  */
 public final class FunctionDispatcher implements AutoCloseable {
     private static final long EXPIRY_MILLIS = 500;

@@ -38,8 +38,7 @@ sealed interface FunctionMessage {
         @Override
         public byte[] encode() {
             BinaryWriter out = begin(MessageKind.FUNCTION_PRESENCE, 0).putString(sender);
-            out.putVarint(functions.size());
-            functions.forEach(out::putString);
+            out.putStrings(functions);
             return out.toByteArray();
         }
     }

@@ -1,7 +1,7 @@
 package dev.tepui.storage.background.sink.lambda;
 
 import dev.tepui.storage.model.changelog.Change;
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableStream;
@@ -22,8 +22,8 @@ public final class LambdaRecords {
     /** @param viewType the images that records include, if the changes have them */
     public LambdaRecords(Table table, ViewType viewType, String region) {
         records = new StreamRecordJson(table, viewType, region);
-        sourceArn = "arn:aws:dynamodb:" + region + ":" + Principal.ACCOUNT + ":table/" + table.name() + "/stream/"
-                + TableStream.labelAt(table.createdAtMillis());
+        sourceArn =
+                ResourceArns.ofTable(region, table.name()) + "/stream/" + TableStream.labelAt(table.createdAtMillis());
     }
 
     /** Returns the record of a change in a group as UTF-8 JSON. Filter criteria are matched against this form. */

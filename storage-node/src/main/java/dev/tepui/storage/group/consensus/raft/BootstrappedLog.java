@@ -10,6 +10,7 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

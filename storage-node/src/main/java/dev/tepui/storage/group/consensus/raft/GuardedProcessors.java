@@ -28,8 +28,8 @@ final class GuardedProcessors {
     /**
      * Records contact with a leader before its message is acknowledged, and responds to each request as soon as it is
      * done. JRaft's own processor responds in request order. If one request fails before it has a response, which
-     * happens when many duplicates arrive, all later ones wait for it forever (docs/decisions/connections.md). The
-     * order is not needed here, because a leader reorders the responses itself ({@code Replicator.onRpcReturned}).
+     * happens when many duplicates arrive, all later ones wait for it forever (docs/decisions/networking.md). The order
+     * is not needed here, because a leader reorders the responses itself ({@code Replicator.onRpcReturned}).
      */
     static final class Append extends AppendEntriesRequestProcessor {
         private final VoteGuard guard;

@@ -5,6 +5,7 @@ import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,9 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,7 +22,7 @@ record SavedPosition(boolean exported, StateMachine.Position position) {
 
     void write(Path directory) throws IOException {
         String text = (exported ? EXPORTED : FLUSHED) + " " + position.index() + " " + position.term() + "\n";
-        DurableFiles.write(directory.resolve(FILE), text);
+        DurableFiles.write(directory.resolve(FILE), text.getBytes(StandardCharsets.UTF_8));
     }
 
     static SavedPosition read(Path directory) throws IOException {

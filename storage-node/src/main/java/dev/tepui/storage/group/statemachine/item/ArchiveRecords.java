@@ -69,8 +69,8 @@ public record ArchiveRecords(int group) {
             step.writes().delete(Family.CHANGES, StoreLayout.archives(group, table));
             return;
         }
-        BinaryWriter out = new BinaryWriter(96).putByte(VERSION).putVarint(archives.size());
-        archives.forEach(progress -> ArchiveCommandCodec.put(out, progress));
+        BinaryWriter out = new BinaryWriter(96).putByte(VERSION);
+        out.putList(archives, progress -> ArchiveCommandCodec.put(out, progress));
         step.writes().put(Family.CHANGES, StoreLayout.archives(group, table), out.toByteArray());
     }
 

@@ -8,7 +8,7 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 
 /**
  * The logical time of a group's log: the latest time that was marked in the log or that a transaction brought from
- * another group. Invariant: it never decreases. See {@code docs/decisions/moments.md}.
+ * another group. Invariant: it never decreases. See {@code docs/decisions/backup-and-restore.md}.
  */
 public record GroupTime(int group) {
     private static final int VERSION = 1;

@@ -3,16 +3,14 @@ package dev.tepui.storage.group.store.rocksdb;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +53,7 @@ record DataDirectory(Path root) {
                         root + " holds a database but no FORMAT file: it is damaged or was not created by Tepui", null);
             } else {
                 Files.createDirectories(root);
-                writeFormat();
+                DurableFiles.replace(format(), FORMAT.getBytes(StandardCharsets.UTF_8));
             }
             Files.createDirectories(database());
             DirectoryTrees.delete(imports());
@@ -63,19 +61,6 @@ record DataDirectory(Path root) {
             throw new StoreException(format() + " is damaged", e);
         } catch (IOException e) {
             throw new StoreException("cannot use the data directory " + root + ": " + FailureText.of(e), e, true);
-        }
-    }
-
-    private void writeFormat() throws IOException {
-        Path temporary = root.resolve("FORMAT.new");
-        try (FileChannel file = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            file.write(StandardCharsets.UTF_8.encode(FORMAT));
-            file.force(true);
-        }
-        Files.move(temporary, format(), StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(root, StandardOpenOption.READ)) {
-            directory.force(true);
         }
     }
 

@@ -32,7 +32,7 @@ final class RocksTuning {
     /**
      * The SST format version, pinned so that a RocksDB upgrade does not change it implicitly. Members of two releases
      * exchange files, and the previous release must be able to read what this one writes. On disk: to raise it, follow
-     * docs/decisions/versions.md.
+     * docs/decisions/upgrades.md.
      */
     private static final int FILE_FORMAT = 7;
 

@@ -39,8 +39,7 @@ record StreamCheckpoint(StreamOrigin origin, long coveredMillis, ShardLineage li
                     .putVarint(shard.finishedMillis())
                     .putBoolean(shard.isUnlisted());
         }
-        out.putVarint(lineage.presumedTrimmed().size());
-        lineage.presumedTrimmed().forEach(out::putString);
+        out.putStrings(lineage.presumedTrimmed());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(FORMAT);
         try (OutputStream compressed = new DeflaterOutputStream(bytes)) {

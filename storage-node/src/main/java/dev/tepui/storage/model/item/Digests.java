@@ -1,0 +1,42 @@
+package dev.tepui.storage.model.item;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.zip.CRC32C;
+
+/** Hashes and checksums that every JVM supports. */
+public final class Digests {
+    private Digests() {}
+
+    /** Returns a new SHA-256 digest. */
+    public static MessageDigest sha256() {
+        return digest("SHA-256");
+    }
+
+    /** Returns the SHA-256 hash of a text in UTF-8, followed by further bytes. */
+    public static byte[] sha256(String text, byte... suffix) {
+        MessageDigest digest = sha256();
+        digest.update(text.getBytes(StandardCharsets.UTF_8));
+        return digest.digest(suffix);
+    }
+
+    public static byte[] md5(byte[] content) {
+        return digest("MD5").digest(content);
+    }
+
+    /** Returns the CRC-32C of the first {@code length} bytes. */
+    public static int crc32c(byte[] bytes, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, length);
+        return (int) crc.getValue();
+    }
+
+    private static MessageDigest digest(String algorithm) {
+        try {
+            return MessageDigest.getInstance(algorithm);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(algorithm + " is unavailable", impossible);
+        }
+    }
+}
