@@ -15,6 +15,7 @@ import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -148,6 +149,8 @@ final class GroupExport implements FileReader {
             beginWritingOnce();
             throw new RetryAgainException("the Raft snapshot is still being exported");
         }
+        // JRaft would grow the buffer in steps of 1 KiB and copy it each time.
+        buffer.setBuffer(ByteBuffer.allocate(Math.clamp(maxCount, 1, raftOptions.getMaxByteCountPerRpc())));
         int read = reader.readFile(buffer, file, offset, maxCount);
         // The follower requests one piece at a time.
         pacer.paceBytes(buffer.getBuffer().position());

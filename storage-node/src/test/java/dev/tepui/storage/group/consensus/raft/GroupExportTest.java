@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
@@ -9,20 +10,27 @@ import com.alipay.sofa.jraft.error.RetryAgainException;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import com.google.protobuf.Message;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.task.Pacer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A follower that requests a failed export must get "no such export". As long as it gets retry responses, the leader
@@ -30,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(10)
 class GroupExportTest {
+    private static final int PIECE_BYTES = 128 << 10;
     private static final SnapshotMeta META = SnapshotMeta.newBuilder()
             .setLastIncludedIndex(1)
             .setLastIncludedTerm(1)
@@ -50,6 +59,26 @@ class GroupExportTest {
         tasks.forEach(Runnable::run);
         export.readFile(buffer, Snapshot.JRAFT_SNAPSHOT_META_FILE, 0, 100);
         assertThat(buffer.getBuffer().position()).isPositive();
+        closeAndExpectNothingLeft(export);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, PIECE_BYTES - 1, PIECE_BYTES, PIECE_BYTES + 1, 2 * PIECE_BYTES})
+    void shouldSendAFileInWholePieces(int size) throws IOException {
+        state.content = new byte[size];
+        new Random(size).nextBytes(state.content);
+        GroupExport export = export(Runnable::run);
+        request(export);
+
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
+        GetFileResponse piece;
+        do {
+            piece = (GetFileResponse) fetch(export, SavedPosition.STATE + "/items", received.size());
+            assertThat(piece.getData().size()).isEqualTo(Math.min(PIECE_BYTES, size - received.size()));
+            piece.getData().writeTo(received);
+        } while (!piece.getEof());
+
+        assertThat(received.toByteArray()).isEqualTo(state.content);
         closeAndExpectNothingLeft(export);
     }
 
@@ -131,14 +160,18 @@ class GroupExportTest {
                 .isInstanceOf(RetryAgainException.class);
     }
 
-    private void expectGone(GroupExport export) {
+    private static Message fetch(GroupExport export, String file, long offset) {
         GetFileRequest request = GetFileRequest.newBuilder()
                 .setReaderId(export.readerId())
-                .setFilename(Snapshot.JRAFT_SNAPSHOT_META_FILE)
-                .setCount(100)
-                .setOffset(0)
+                .setFilename(file)
+                .setCount(PIECE_BYTES)
+                .setOffset(offset)
                 .build();
-        Message response = FileService.getInstance().handleGetFile(request, null);
+        return FileService.getInstance().handleGetFile(request, null);
+    }
+
+    private void expectGone(GroupExport export) {
+        Message response = fetch(export, Snapshot.JRAFT_SNAPSHOT_META_FILE, 0);
         assertThat(response).isInstanceOf(ErrorResponse.class);
         assertThat(((ErrorResponse) response).getErrorCode()).isEqualTo(RaftError.ENOENT.getNumber());
     }
@@ -149,9 +182,10 @@ class GroupExportTest {
         assertThat(machine.exports()).hasValue(0);
     }
 
-    /** Exports nothing, or fails. */
+    /** Exports one file, or fails. */
     private static final class Failing implements StateMachine {
         private Throwable failure;
+        private byte[] content = {};
 
         @Override
         public List<byte[]> apply(List<Entry> entries) {
@@ -172,6 +206,7 @@ class GroupExportTest {
         public Position exportTo(Path target) {
             switch (failure) {
                 case null -> {
+                    assertThatNoException().isThrownBy(() -> Files.write(target.resolve("items"), content));
                     return applied();
                 }
                 case RuntimeException exception -> throw exception;
