@@ -14,6 +14,7 @@ import dev.tepui.storage.task.OperationalException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,9 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     /** The number of membership changes in progress. Until they end, the current configuration may be uncommitted. */
     private final AtomicInteger changes = new AtomicInteger();
+
+    /** A member repeats its request during a long snapshot transfer, which JRaft would reject as a second change. */
+    private final Map<PeerId, CompletableFuture<Void>> additions = new ConcurrentHashMap<>();
 
     private final IdleFollowers followers = new IdleFollowers(() -> !barriers.isEmpty());
 
@@ -343,14 +347,18 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
                     .identity(address, group, timeout)
                     // JRaft may send the new member a request and block on the response while it adds the member.
                     .thenComposeAsync(
-                            found -> addMember(address, found),
+                            found -> addOnce(PeerIds.peer(address, found), address),
                             task -> Thread.ofVirtual().start(task))
                     .whenComplete((done, failure) -> changes.decrementAndGet());
         });
     }
 
-    private CompletionStage<Void> addMember(String address, int identityThere) {
-        PeerId peer = PeerIds.peer(address, identityThere);
+    private CompletionStage<Void> addOnce(PeerId peer, String address) {
+        additions.values().removeIf(CompletableFuture::isDone);
+        return additions.computeIfAbsent(peer, absent -> add(peer, address).toCompletableFuture());
+    }
+
+    private CompletionStage<Void> add(PeerId peer, String address) {
         Optional<PeerId> member = PeerIds.find(node.getCurrentConf().listPeers(), address);
         if (member.isEmpty()) {
             // JRaft fails at once if there is no connection yet, and this member may have only just returned.

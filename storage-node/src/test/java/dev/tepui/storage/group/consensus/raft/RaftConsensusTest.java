@@ -77,6 +77,22 @@ class RaftConsensusTest {
         assertThat(machine.ledFrom.index()).isBetween(50L, machine.applied().index() - 1);
     }
 
+    @Test
+    void shouldLetARepeatedRequestAwaitTheAdditionInProgress() throws Exception {
+        pool(2, 1, NEVER);
+        Pool.Member first = pool.members.get(0);
+        Pool.Member second = pool.members.get(1);
+        pool.start(first, List.of(first.address));
+        pool.put(0, "a", "1");
+        pool.start(second, List.of());
+
+        CompletionStage<Void> earlier = first.replica(0).addMember(second.address);
+        get(first.replica(0).addMember(second.address));
+        get(earlier);
+
+        assertThat(get(first.replica(0).voters())).contains(second.address);
+    }
+
     /** Once the second voter counts, the former sole voter cannot lead without it. */
     @Test
     void shouldLeadAgainWhenTheSecondVoterFailsWhileBeingAdded() throws Exception {
