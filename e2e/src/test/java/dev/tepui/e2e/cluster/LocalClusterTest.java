@@ -127,7 +127,9 @@ class LocalClusterTest {
         pool.client().resource(pool.pod(0)).delete();
 
         soon().until(() -> pool.isReplaced(0, uid));
-        assertThat(pool.ask(0, "/starts")).contains("2");
+        assertThat(pool.ask(0, "/starts"))
+                .as("starts, with the failed probes %s", events("Unhealthy"))
+                .contains("2");
         assertThat(dataDirectory().resolve("terminated")).hasContent("gracefully");
     }
 

@@ -52,10 +52,13 @@ spec:
             failureThreshold: 30
           livenessProbe:
             httpGet: {path: /live, port: 8000}
+            # One slow response on a busy machine must not restart the process.
+            timeoutSeconds: 10
             periodSeconds: 1
             failureThreshold: 1
           readinessProbe:
             httpGet: {path: /ready, port: 8000}
+            timeoutSeconds: 3
             periodSeconds: 1
             failureThreshold: 1
   volumeClaimTemplates:
