@@ -24,7 +24,7 @@ public final class SplitPolicy {
     /** More groups per cell would cost more than a better balance gains. */
     private static final int BALANCING_GROUPS_MAX = 3;
 
-    /** A group of this size moves in under two minutes at 100 MiB/s. */
+    /** A replica of this size is rebuilt in minutes. */
     static final long GROUP_BYTES_MAX = 10L << 30;
 
     /** A group that is busy for more than this fraction of the time is overloaded. */
