@@ -9,7 +9,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -162,9 +161,8 @@ final class RegionConnection implements AutoCloseable {
         }
         if (response.head().statusCode() == RegionServer.UNKNOWN_CALLER) {
             // A connection that resumes the TLS session would present the same certificate.
-            HttpConnection connection = response.head().request().connection();
-            connection.sslSession().invalidate();
-            connection.close();
+            response.session().invalidate();
+            response.head().request().connection().close();
         }
         if (response.head().statusCode() != 200) {
             throw new UnreachableException(region + " rejected the request: "

@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.RequestOptions;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,8 +20,12 @@ import org.slf4j.LoggerFactory;
 public final class BoundedRequest {
     private static final Logger LOG = LoggerFactory.getLogger(BoundedRequest.class);
 
-    /** A response, whose body ends at the limit if {@code isTruncated}. */
-    public record Response(HttpClientResponse head, Buffer body, boolean isTruncated) {}
+    /**
+     * A response, whose body ends at the limit if {@code isTruncated}.
+     *
+     * @param session the TLS session, which a closed connection no longer has; null without TLS
+     */
+    public record Response(HttpClientResponse head, SSLSession session, Buffer body, boolean isTruncated) {}
 
     private final HttpClient client;
     private final RequestOptions options;
@@ -95,15 +100,16 @@ public final class BoundedRequest {
 
     private Future<Response> read(HttpClientResponse head) {
         Promise<Response> result = Promise.promise();
+        SSLSession session = head.request().connection().sslSession();
         Buffer body = Buffer.buffer();
         head.handler(part -> {
             int room = responseMaxBytes - body.length();
             body.appendBuffer(part, 0, Math.min(part.length(), room));
-            if (part.length() > room && result.tryComplete(new Response(head, body, true))) {
+            if (part.length() > room && result.tryComplete(new Response(head, session, body, true))) {
                 head.request().reset();
             }
         });
-        head.endHandler(end -> result.tryComplete(new Response(head, body, false)));
+        head.endHandler(end -> result.tryComplete(new Response(head, session, body, false)));
         head.exceptionHandler(result::tryFail);
         return result.future();
     }
