@@ -68,7 +68,8 @@ public final class DurableFiles {
         file.force(true);
     }
 
-    private static void writeContent(Path file, byte[] content) throws IOException {
+    /** Writes and syncs a file, but not its directory, for a caller that renames either afterwards. */
+    public static void writeContent(Path file, byte[] content) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             write(channel, content);

@@ -57,11 +57,7 @@ final class FileCodec {
                     null);
         }
         try {
-            int end = object.length - CHECKSUM_BYTES;
-            if (end < 0 || new BinaryReader(object, end).getInt() != Digests.crc32c(object, end)) {
-                throw new EncodingException("its checksum is wrong");
-            }
-            BinaryReader in = new BinaryReader(object);
+            BinaryReader in = BinaryReader.ofChecksummed(object);
             int version = in.getByte();
             if (version != VERSION) {
                 throw new EncodingException(
@@ -77,7 +73,7 @@ final class FileCodec {
             }
             byte[] content = new byte[(int) length];
             int start = in.position();
-            int got = new ZstdDecompressor().decompress(object, start, end - start, content, 0, content.length);
+            int got = new ZstdDecompressor().decompress(object, start, in.remaining(), content, 0, content.length);
             if (got != length) {
                 throw new EncodingException("it holds " + got + " bytes instead of " + length);
             }

@@ -57,7 +57,7 @@ final class KeyFiles {
         Path unfinished = directory.resolve(name + UNFINISHED);
         try {
             DurableFiles.createDirectories(directory);
-            DurableFiles.write(unfinished, content);
+            DurableFiles.writeContent(unfinished, content);
             if (Files.exists(file)) {
                 try (FileChannel before = FileChannel.open(file, StandardOpenOption.WRITE)) {
                     DurableFiles.rename(unfinished, file);

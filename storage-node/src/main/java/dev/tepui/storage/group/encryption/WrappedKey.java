@@ -3,7 +3,6 @@ package dev.tepui.storage.group.encryption;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
-import dev.tepui.storage.model.item.Digests;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  */
 record WrappedKey(List<Copy> copies) {
     private static final int VERSION = 1;
-    private static final int CHECKSUM_BYTES = 4;
 
     /** The key wrapped with one of the pool's keys. */
     record Copy(int number, String fingerprint, byte[] nonce, byte[] sealed) {
@@ -97,15 +95,11 @@ record WrappedKey(List<Copy> copies) {
                     .putRaw(copy.nonce())
                     .putRaw(copy.sealed());
         }
-        return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
+        return out.putChecksum().toByteArray();
     }
 
     static WrappedKey decode(byte[] bytes) {
-        int end = bytes.length - CHECKSUM_BYTES;
-        if (end < 0 || new BinaryReader(bytes, end).getInt() != Digests.crc32c(bytes, end)) {
-            throw new EncodingException("its checksum is wrong");
-        }
-        BinaryReader in = new BinaryReader(bytes);
+        BinaryReader in = BinaryReader.ofChecksummed(bytes);
         int version = in.getByte();
         if (version != VERSION) {
             throw new EncodingException("it has the unknown version " + version);

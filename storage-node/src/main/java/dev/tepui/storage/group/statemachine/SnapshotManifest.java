@@ -7,13 +7,10 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.item.Digests;
+import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -40,15 +37,8 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
         if (ownership != null) {
             out.putBytes(ownership.encode());
         }
-        byte[] content = out.toByteArray();
-        out.putInt(Digests.crc32c(content, content.length));
-        try (FileChannel file =
-                FileChannel.open(directory.resolve(FILE), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(out.toByteArray());
-            while (bytes.hasRemaining()) {
-                file.write(bytes);
-            }
-            file.force(true);
+        try {
+            DurableFiles.writeContent(directory.resolve(FILE), out.putChecksum().toByteArray());
         } catch (IOException e) {
             throw new StoreException("cannot write the manifest of a snapshot in " + directory, e);
         }
@@ -68,11 +58,7 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
         }
         int group = in.getInt();
         StateMachine.Position position = new StateMachine.Position(in.getLong(), in.getLong());
-        int count = in.getLength();
-        List<String> files = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            files.add(in.getString());
-        }
+        List<String> files = in.getList(BinaryReader::getString);
         byte[] ownership = version == VERSION ? null : in.getBytes();
         int length = in.position();
         if (in.getInt() != Digests.crc32c(bytes, length)) {

@@ -3,7 +3,6 @@ package dev.tepui.storage.group.vector;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
-import dev.tepui.storage.model.item.Digests;
 
 /**
  * The file format of an HNSW index. It contains neither keys nor vectors. A change of the layout, of the
@@ -26,16 +25,12 @@ record SavedHnswIndex(int width, long[] fingerprints, HnswLinks links) {
             out.putLong(fingerprint);
         }
         links.write(out);
-        return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
+        return out.putChecksum().toByteArray();
     }
 
     /** Throws {@link EncodingException} if the content is damaged or has another version. */
     static SavedHnswIndex decode(byte[] content) {
-        int end = content.length - Integer.BYTES;
-        if (end < 0 || new BinaryReader(content, end).getInt() != Digests.crc32c(content, end)) {
-            throw new EncodingException("the checksum does not match");
-        }
-        BinaryReader in = new BinaryReader(content);
+        BinaryReader in = BinaryReader.ofChecksummed(content);
         int version = in.getByte();
         if (version != VERSION) {
             throw new EncodingException("unknown format version " + version);
@@ -46,7 +41,6 @@ record SavedHnswIndex(int width, long[] fingerprints, HnswLinks links) {
             fingerprints[node] = in.getLong();
         }
         HnswLinks links = HnswLinks.read(in, fingerprints.length);
-        in.skip(Integer.BYTES);
         in.expectEnd();
         return new SavedHnswIndex(width, fingerprints, links);
     }

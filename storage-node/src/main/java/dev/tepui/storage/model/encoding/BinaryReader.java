@@ -2,6 +2,7 @@ package dev.tepui.storage.model.encoding;
 
 import dev.tepui.storage.model.code.CodeTable;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,9 +28,22 @@ public final class BinaryReader {
 
     /** Reads from {@code position}. */
     public BinaryReader(byte[] bytes, int position) {
+        this(bytes, position, bytes.length);
+    }
+
+    private BinaryReader(byte[] bytes, int position, int end) {
         this.bytes = bytes;
-        this.end = bytes.length;
+        this.end = end;
         this.position = position;
+    }
+
+    /** Verifies the checksum that ends the bytes, and reads what precedes it. See {@link BinaryWriter#putChecksum}. */
+    public static BinaryReader ofChecksummed(byte[] bytes) {
+        int end = bytes.length - Integer.BYTES;
+        if (end < 0 || new BinaryReader(bytes, end).getInt() != Digests.crc32c(bytes, end)) {
+            throw new EncodingException("its checksum is wrong");
+        }
+        return new BinaryReader(bytes, 0, end);
     }
 
     /** 0 to 255. */

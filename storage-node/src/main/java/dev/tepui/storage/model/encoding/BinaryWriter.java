@@ -2,6 +2,7 @@ package dev.tepui.storage.model.encoding;
 
 import dev.tepui.storage.model.code.CodeTable;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
@@ -120,6 +121,11 @@ public final class BinaryWriter {
     /** Discards the contents and keeps the capacity. */
     public void clear() {
         size = 0;
+    }
+
+    /** Appends the CRC-32C of all that was written. See {@link BinaryReader#ofChecksummed}. */
+    public BinaryWriter putChecksum() {
+        return putInt(Digests.crc32c(buffer, size));
     }
 
     /** The internal array, which starts with the written bytes and may be longer. Valid until the next write. */

@@ -4,7 +4,6 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.PlacementCodec;
-import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import java.util.Map;
 import java.util.SortedMap;
@@ -55,17 +54,13 @@ record RecoveryRecord(long epoch, boolean isFenced, boolean isPending, RecoveryP
             PlacementCodec.put(out, plan.placement());
             PlacementCodec.putHistory(out, plan.placement());
         }
-        return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
+        return out.putChecksum().toByteArray();
     }
 
     /** Throws {@link DataDirectoryException} unless the bytes come from {@link #encode}. */
     static RecoveryRecord decode(byte[] bytes) {
-        int length = bytes.length - Integer.BYTES;
         try {
-            if (length < 1 || new BinaryReader(bytes, length).getInt() != Digests.crc32c(bytes, length)) {
-                throw new EncodingException("its checksum is wrong");
-            }
-            BinaryReader in = new BinaryReader(bytes);
+            BinaryReader in = BinaryReader.ofChecksummed(bytes);
             int version = in.getByte();
             if (version != VERSION) {
                 throw new EncodingException("it has the unknown version " + version);
