@@ -108,7 +108,10 @@ final class MixedLoad implements AutoCloseable {
             throttled.increment();
             return;
         }
-        firstFailure.compareAndSet(null, failure);
+        if (firstFailure.compareAndSet(null, failure)) {
+            System.out.println(Instant.now() + " the first failed call: " + failure + ", after "
+                    + List.of(failure.getSuppressed()));
+        }
         failures.increment();
         if (failure instanceof AwsServiceException response && response.statusCode() == 400) {
             anomaly.compareAndSet(null, failure);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.client.DynamoDbClients;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,9 @@ class RealLoadFollowingTest {
     private static final Duration PATIENCE = Duration.ofMinutes(40);
 
     private final List<MixedLoad> loads = new ArrayList<>();
+    private final List<DynamoDbClient> loadClients = new ArrayList<>();
     private RealCluster cluster;
+    private URI endpoint;
     private String pool;
 
     @Slow
@@ -61,12 +64,13 @@ class RealLoadFollowingTest {
         String namespace = cluster.newPool("load", POOL);
         pool = " storagepool default --namespace " + namespace;
         cluster.apply(namespace, Manifests.tableWithIndexAlone(TABLE));
-        try (DynamoDbClient client = DynamoDbClients.pooling(cluster.endpoint(namespace));
+        endpoint = cluster.endpoint(namespace);
+        try (DynamoDbClient client = DynamoDbClients.pooling(endpoint);
                 Ledger ledger = new Ledger(client, "orders")) {
             ledger.awaitMore(1_000);
             ledger.stop();
             try (Counters counters = new Counters(client, "orders", Duration.ofSeconds(1))) {
-                varyLoad(client, new Phases(counters::latencies));
+                varyLoad(new Phases(counters::latencies));
                 counters.stop();
                 ItemWitness items = new ItemWitness(client, "orders", counters);
                 items.poll();
@@ -77,14 +81,15 @@ class RealLoadFollowingTest {
                 loads.forEach(MixedLoad::assertNoFailures);
             } finally {
                 loads.forEach(MixedLoad::close);
+                loadClients.forEach(DynamoDbClient::close);
             }
         }
         cluster.deleteNamespace(namespace);
     }
 
     /** The counters alone are the low load. */
-    private void varyLoad(DynamoDbClient client, Phases phases) {
-        loads.add(new MixedLoad(client, client, TABLE));
+    private void varyLoad(Phases phases) {
+        startLoad();
         double oneCell = rateAfterWarmUp();
         stopLoad(phases);
         rate();
@@ -92,11 +97,12 @@ class RealLoadFollowingTest {
 
         cluster.run("kubectl patch" + pool + " --type=merge -p '" + AUTOSCALING + "'");
         for (int copy = 0; copy < LOAD_FACTOR; copy++) {
-            MixedLoad load = new MixedLoad(client, client, TABLE);
-            load.limitTo(oneCell);
-            loads.add(load);
+            startLoad().limitTo(oneCell);
         }
-        awaitThat("the pool has grown", () -> rate() > 0 && cells() == CELLS_MAX && isSettled());
+        awaitThat("the pool has grown", () -> {
+            rate();
+            return cells() == CELLS_MAX && isSettled();
+        });
         rateAfterWarmUp();
         phases.end("the pool grows");
         rate();
@@ -108,6 +114,14 @@ class RealLoadFollowingTest {
         awaitThat("the groups have moved", this::isSettled);
         phases.end("groups move and members stop");
         System.out.println(phases);
+    }
+
+    /** Each load stands for one instance of an application, and so has its own client and retry quota. */
+    private MixedLoad startLoad() {
+        DynamoDbClient client = DynamoDbClients.pooling(endpoint);
+        loadClients.add(client);
+        loads.add(new MixedLoad(client, client, TABLE));
+        return loads.getLast();
     }
 
     /** Begins the next phase when the pool has worked off its backlog. */
@@ -126,7 +140,7 @@ class RealLoadFollowingTest {
         return best;
     }
 
-    /** Returns the successful calls per second during the next slice. */
+    /** Awaits the next slice, and prints and returns its successful calls per second. */
     private double rate() {
         long before = total(MixedLoad::successes);
         await().pollDelay(SLICE).atMost(PATIENCE).until(() -> true);
