@@ -88,7 +88,7 @@ public final class IndexAccess {
                 Kind.LOCAL,
                 table.definition().localIndexes().get(position).name(),
                 schema,
-                KeyCodec.ofLocalIndex(table.table().number(), schema));
+                KeyCodec.ofLocalIndex(table.table().hashSeed(), schema));
     }
 
     /** A global secondary index of the table. */

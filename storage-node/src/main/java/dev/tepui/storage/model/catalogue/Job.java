@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.catalogue;
 
+import dev.tepui.storage.model.table.Table;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
@@ -111,12 +112,25 @@ public record Job(
     public Job withTargetTable(int table) {
         Work filling = switch (work) {
             case Restore restore ->
-                new Restore(table, restore.archive(), restore.atMillis(), restore.sourceTableArn(), restore.backup());
+                new Restore(
+                        table,
+                        restore.archive(),
+                        restore.atMillis(),
+                        restore.sourceTableArn(),
+                        restore.backup(),
+                        restore.hashSeed());
             case Import files -> new Import(table, files.request());
             case Export export -> export;
             case BulkPut put -> put;
         };
         return withWork(filling);
+    }
+
+    /** Returns an empty table as this job loads it. */
+    public Table loading(Table empty) {
+        return work instanceof Restore restore && restore.hashSeed() != 0
+                ? empty.withHashSeed(restore.hashSeed()).loading()
+                : empty.loading();
     }
 
     /** Why the job's parts must end early; null if they need not. Only a bulk put stops in this orderly way. */
@@ -191,9 +205,19 @@ public record Job(
      * @param atMillis the recovery point, a whole second
      * @param sourceTableArn the ARN of the source table
      * @param backup the id of the backup, or null for a restore from continuous backups (PITR)
+     * @param hashSeed the source's hash seed, which the new table inherits; 0 if the table gets its own
      */
-    public record Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup)
-            implements Work {}
+    public record Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup, int hashSeed)
+            implements Work {
+        /** A restore into a table that has its own hash seed. */
+        public Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup) {
+            this(table, archive, atMillis, sourceTableArn, backup, 0);
+        }
+
+        public Restore withHashSeed(int seed) {
+            return new Restore(table, archive, atMillis, sourceTableArn, backup, seed);
+        }
+    }
 
     /**
      * Exports the items of an archive, or their changes, to files in a bucket.

@@ -42,6 +42,9 @@ public final class BackupCodec {
     /** From pool version 11; {@link BulkPutCodec} has its fields. */
     private static final int BULK_PUT = 4;
 
+    /** From pool version 13. The hash seed precedes the fields of a restore. */
+    private static final int SEEDED_RESTORE = 5;
+
     /** A marker in place of the number of groups. Releases without split support reject it as too large. */
     private static final long SPLIT = 1L << 32;
 
@@ -191,11 +194,7 @@ public final class BackupCodec {
 
     private static void put(BinaryWriter out, Job.Work work) {
         switch (work) {
-            case Job.Restore(var table, var archive, var atMillis, var sourceTableArn, var backup) ->
-                put(out.putByte(RESTORE).putInt(table), archive)
-                        .putVarint(atMillis)
-                        .putString(sourceTableArn)
-                        .putOptionalString(backup);
+            case Job.Restore restore -> putRestore(out, restore);
             case Job.Export(var tableArn, var archive, var fromMillis, var toMillis, var request) ->
                 put(out.putByte(EXPORT).putString(tableArn), archive)
                         .putVarint(fromMillis)
@@ -210,14 +209,31 @@ public final class BackupCodec {
     private static Job.Work getWork(BinaryReader in) {
         int kind = in.getByte();
         return switch (kind) {
-            case RESTORE ->
-                new Job.Restore(in.getInt(), getArchive(in), in.getVarint(), in.getString(), in.getOptionalString());
+            case RESTORE -> getRestore(in, 0);
+            case SEEDED_RESTORE -> getRestore(in, in.getInt());
             case EXPORT ->
                 new Job.Export(in.getString(), getArchive(in), in.getVarint(), in.getVarint(), in.getString());
             case IMPORT -> new Job.Import(in.getInt(), in.getString());
             case BULK_PUT -> BulkPutCodec.get(in);
             default -> throw new EncodingException("job of unknown kind " + kind);
         };
+    }
+
+    private static void putRestore(BinaryWriter out, Job.Restore restore) {
+        if (restore.hashSeed() == 0) {
+            out.putByte(RESTORE);
+        } else {
+            out.putByte(SEEDED_RESTORE).putInt(restore.hashSeed());
+        }
+        put(out.putInt(restore.table()), restore.archive())
+                .putVarint(restore.atMillis())
+                .putString(restore.sourceTableArn())
+                .putOptionalString(restore.backup());
+    }
+
+    private static Job.Restore getRestore(BinaryReader in, int hashSeed) {
+        return new Job.Restore(
+                in.getInt(), getArchive(in), in.getVarint(), in.getString(), in.getOptionalString(), hashSeed);
     }
 
     private static SortedSet<Integer> getParts(BinaryReader in) {

@@ -38,18 +38,18 @@ public final class KeyCodec {
      */
     private static final Bytes AFTER_ALL = afterAll();
 
-    private final int hashed;
+    private final int hashSeed;
     private final List<AttributeDefinition> attributes;
     private final int partitionAttributes;
 
     /**
      * Creates the codec of a key with the given attributes, in order.
      *
-     * @param hashed the table number that is included in the hash
+     * @param hashSeed the number that is included in the hash
      * @param partitionAttributes how many leading attributes form the partition key
      */
-    private KeyCodec(int hashed, List<AttributeDefinition> attributes, int partitionAttributes) {
-        this.hashed = hashed;
+    private KeyCodec(int hashSeed, List<AttributeDefinition> attributes, int partitionAttributes) {
+        this.hashSeed = hashSeed;
         this.attributes = List.copyOf(attributes);
         this.partitionAttributes = partitionAttributes;
     }
@@ -60,7 +60,7 @@ public final class KeyCodec {
         List<AttributeDefinition> attributes = definition.keySchema().stream()
                 .map(element -> new AttributeDefinition(element.attribute(), definition.typeOf(element.attribute())))
                 .toList();
-        return new KeyCodec(table.number(), attributes, 1);
+        return new KeyCodec(table.hashSeed(), attributes, 1);
     }
 
     /** The codec of one of a table's global secondary indexes, or of its primary key if the name is null. */
@@ -71,8 +71,8 @@ public final class KeyCodec {
     }
 
     /** The codec of a local secondary index, whose partitions are co-located with those of its table. */
-    public static KeyCodec ofLocalIndex(int table, IndexSchema schema) {
-        return ofIndex(table, schema);
+    public static KeyCodec ofLocalIndex(int hashSeed, IndexSchema schema) {
+        return ofIndex(hashSeed, schema);
     }
 
     /** The codec of a global secondary index, whose partitions are placed like those of a separate table. */
@@ -80,12 +80,13 @@ public final class KeyCodec {
         return ofIndex(schema.number(), schema);
     }
 
-    private static KeyCodec ofIndex(int hashed, IndexSchema schema) {
+    private static KeyCodec ofIndex(int hashSeed, IndexSchema schema) {
         // The index key may include the table's key attributes. The set ensures that each occurs once.
         Set<AttributeDefinition> attributes = new LinkedHashSet<>(schema.partition());
         attributes.addAll(schema.sort());
         attributes.addAll(schema.tableKey());
-        return new KeyCodec(hashed, List.copyOf(attributes), schema.partition().size());
+        return new KeyCodec(
+                hashSeed, List.copyOf(attributes), schema.partition().size());
     }
 
     /** An encoded key. {@code hash} is 0 to 65,535, and {@code bytes} holds the partition key and the sort key. */
@@ -274,13 +275,13 @@ public final class KeyCodec {
     }
 
     /**
-     * The 16-bit hash that places a partition: CRC-32C of the table number and the encoded partition key, mixed by
+     * The 16-bit hash that places a partition: CRC-32C of the hash seed and the encoded partition key, mixed by
      * MurmurHash3's finalizer. CRC-32C is in the JDK, is one instruction on common CPUs, and has a fixed specification.
      * A CRC alone is linear, so keys that differ in few bits could share their upper bits; the finalizer prevents that.
      */
     int hash(byte[] partition) {
         CRC32C crc = new CRC32C();
-        crc.update(new BinaryWriter(4).putInt(hashed).toByteArray());
+        crc.update(new BinaryWriter(4).putInt(hashSeed).toByteArray());
         crc.update(partition, 0, partition.length);
         int hash = (int) crc.getValue();
         hash = (hash ^ hash >>> 16) * 0x85EBCA6B;

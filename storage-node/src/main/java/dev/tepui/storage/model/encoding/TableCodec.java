@@ -55,6 +55,9 @@ public final class TableCodec {
     /** The outermost prefix for a table with a live migration. The migration follows, then the table. */
     private static final int MIGRATION = 130;
 
+    /** The innermost prefix, for a table whose hash seed is not its number. The seed follows, then the table. */
+    private static final int HASH_SEED = 131;
+
     private TableCodec() {}
 
     /** Appends a table. */
@@ -64,6 +67,9 @@ public final class TableCodec {
         }
         if (!table.generation().equals(Generation.FIRST)) {
             GenerationCodec.put(out.putByte(GENERATION), table.generation());
+        }
+        if (table.hashSeed() != table.number()) {
+            out.putByte(HASH_SEED).putInt(table.hashSeed());
         }
         boolean archived = table.continuousBackups().enabled()
                 || !table.consumers().archives().all().isEmpty();
@@ -139,6 +145,15 @@ public final class TableCodec {
     }
 
     private static Table getWithoutGeneration(BinaryReader in) {
+        if (in.peekByte() != HASH_SEED) {
+            return getWithoutPrefixes(in);
+        }
+        in.getByte();
+        int hashSeed = in.getInt();
+        return getWithoutPrefixes(in).withHashSeed(hashSeed);
+    }
+
+    private static Table getWithoutPrefixes(BinaryReader in) {
         int version = getVersion(in, WITH_VECTORS);
         Table table = getFirst(in);
         Table archived = version == VERSION ? table : withBackups(in, table);

@@ -58,6 +58,9 @@ public enum PoolFeature {
     BULK_PUT_DEDUPLICATION(13),
     /** Backups with missing objects are marked. */
     DAMAGED_BACKUPS(13),
+    /** A restored table has the hash seed of its source. */
+    INHERITED_HASH_SEEDS(13),
+
     /** A migration has a quiet period, and groups mark the items written after the cutover. */
     CUTOVER_TRACKING(13, "A migration can set quietPeriodSeconds");
 

@@ -86,7 +86,8 @@ public final class Generations {
                         defined.consumers(),
                         defined.timeToLive(),
                         defined.continuousBackups(),
-                        new Generation(Phase.OPENING, generation.restore(), generation.replaces(), nowMillis))
+                        new Generation(Phase.OPENING, generation.restore(), generation.replaces(), nowMillis),
+                        staged.hashSeed())
                 .withStored(inherit(
                         staged.consumers().replicas(), current.consumers().replicas()));
     }

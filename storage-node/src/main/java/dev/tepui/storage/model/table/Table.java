@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param timeToLive its TTL state
  * @param continuousBackups its point-in-time recovery state
  * @param generation its role in a restore in place
+ * @param hashSeed the number that is hashed with each partition key: the table's own, or the seed of the table from
+ *     which it was restored, so that the archive's items arrived in key order
  */
 @RecordBuilder
 public record Table(
@@ -33,7 +35,8 @@ public record Table(
         Consumers consumers,
         TimeToLive timeToLive,
         ContinuousBackups continuousBackups,
-        Generation generation)
+        Generation generation,
+        int hashSeed)
         implements TableBuilder.With {
     /** The DynamoDB table statuses that can occur here. */
     public enum Status {
@@ -52,7 +55,7 @@ public record Table(
         }
     }
 
-    /** A table that has never been restored in place. */
+    /** A table that has never been restored. */
     public Table(
             int number,
             String id,
@@ -75,7 +78,8 @@ public record Table(
                 consumers,
                 timeToLive,
                 continuousBackups,
-                Generation.FIRST);
+                Generation.FIRST,
+                number);
     }
 
     /** A table without continuous backups. */
@@ -139,7 +143,8 @@ public record Table(
                 archived(known.withDesired(changed, nowMillis, nextNumber), continuousBackups, backups),
                 timeToLive.withDesired(changed.timeToLiveAttribute()),
                 backups,
-                generation);
+                generation,
+                hashSeed);
     }
 
     /** Returns the consumers with the PITR archive of {@code before} replaced by that of {@code after}. */

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.identity.ResourceArns;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.catalogue.RecoveryHistory.Incarnation;
@@ -49,7 +50,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
             Backup backup = backup(source.backupArn(), catalogue);
             return backup == null
                     ? rejected(Kind.BACKUP_NOT_FOUND, "Backup not found: " + source.backupArn())
-                    : beginIfKeyMatches(backup.table(), of(backup, backup.atMillis()), beginRestore);
+                    : beginIfKeyMatches(backup.table(), of(backup, backup.atMillis()), catalogue, beginRestore);
         }
         if (source.importArn() != null) {
             Job job = catalogue.jobs().get(after(IMPORT, source.importArn()));
@@ -66,10 +67,11 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
     }
 
     private CompletionStage<Reply> beginIfKeyMatches(
-            Table origin, Job.Restore work, Function<Job.Restore, CompletionStage<Reply>> begin) {
+            Table origin, Job.Restore work, Catalogue catalogue, Function<Job.Restore, CompletionStage<Reply>> begin) {
         List<String> key = keyOf(origin.definition());
+        boolean inheritsSeed = PoolFeature.INHERITED_HASH_SEEDS.isIn(catalogue.poolVersion());
         return key.equals(keyOf(target))
-                ? begin.apply(work)
+                ? begin.apply(inheritsSeed ? work.withHashSeed(origin.hashSeed()) : work)
                 : rejected(
                         Kind.VALIDATION, "A restored table must have the key of its source: " + String.join(", ", key));
     }
@@ -129,7 +131,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         }
         long moment = atMillis == 0 ? newest.times().latestMillis() : wholeSecond(atMillis);
         return history.at(moment)
-                .map(source -> beginIfKeyMatches(source.table(), of(source, moment, catalogue), begin))
+                .map(source -> beginIfKeyMatches(source.table(), of(source, moment, catalogue), catalogue, begin))
                 .orElseGet(() -> rejectTime(history, moment));
     }
 

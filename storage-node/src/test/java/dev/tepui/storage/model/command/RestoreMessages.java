@@ -20,7 +20,7 @@ final class RestoreMessages {
 
     static void add(Map<String, Object> all) {
         Generation.Restore restore = new Generation.Restore("a-restore", "an-id", "orders@1764000000000");
-        Job.Work work = new Job.Restore(0, new Archive("a-pool", "an-id", "backup-b1", 2), MILLIS, "arn", "b1");
+        Job.Restore work = new Job.Restore(0, new Archive("a-pool", "an-id", "backup-b1", 2), MILLIS, "arn", "b1");
         Job job = new Job(
                 "j1", work, 2, Collections.emptySortedSet(), Job.Status.RUNNING, MILLIS, 0, Job.Counts.NONE, null);
         Table table = new Table(3, "next-id", PLAIN, Table.Status.ACTIVE, "a-resource", MILLIS)
@@ -32,6 +32,11 @@ final class RestoreMessages {
         all.put(
                 "request-advance-restore",
                 request(new Command.AdvanceRestore(7, Command.RestoreAction.SWITCH, MILLIS)));
+        Job seeded = job.withWork(work.withHashSeed(2));
+        all.put(
+                "request-stage-seeded-restore",
+                request(new Command.StageRestore(7, "next-id", restore, seeded, MILLIS)));
+        all.put("reply-seeded-table-is", new Reply.TableIs(table.withHashSeed(2)));
         all.put("request-set-replaced-sinks", request(new Command.SetReplacedSinks(7, List.of())));
         all.put("request-seal-table", request(new Command.SealTable(7, 2)));
         all.put("reply-restored-table-is", new Reply.TableIs(table));

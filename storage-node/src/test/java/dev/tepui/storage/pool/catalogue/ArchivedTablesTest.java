@@ -326,6 +326,22 @@ class ArchivedTablesTest {
         assertThat(groups.apply(0, load)).isInstanceOf(Reply.Rejected.class);
     }
 
+    /** Members of earlier versions would look for its items under other hashes. */
+    @Test
+    void shouldGiveARestoredTableTheHashSeedOfItsSourceOnceAllMembersSupportIt() {
+        Table source = declare("orders", true);
+        time.pass(1_000);
+        archive(source, 62_000, 90_000);
+        RestoreSource latest = new RestoreSource(null, "orders", null, 0);
+
+        restore("early", latest);
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.INHERITED_HASH_SEEDS.since()));
+        restore("late", latest);
+
+        assertThat(now("early").hashSeed()).isEqualTo(now("early").number());
+        assertThat(now("late").hashSeed()).isEqualTo(source.number());
+    }
+
     private static Bytes item() {
         return new Bytes(ItemCodec.encode(new Item(Map.of())));
     }

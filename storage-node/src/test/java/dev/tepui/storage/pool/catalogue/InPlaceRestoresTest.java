@@ -169,6 +169,17 @@ class InPlaceRestoresTest {
     }
 
     @Test
+    void shouldKeepTheInheritedHashSeedAfterTheSwitch() {
+        catalogue(new Command.RaiseVersion(PoolFeature.INHERITED_HASH_SEEDS.since()));
+        begin("monday");
+        finishLoading(null);
+        runSteps();
+
+        assertThat(current().number()).isNotEqualTo(original.number());
+        assertThat(current().hashSeed()).isEqualTo(original.number());
+    }
+
+    @Test
     void shouldReplaceTheTableOnceHoweverOftenItIsRequested() {
         assertThat(begin("monday")).isEqualTo(new Reply.TableIs(original));
         assertThat(begin("monday")).isEqualTo(new Reply.TableIs(original));

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine.catalogue;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords.Counters;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
@@ -44,7 +45,7 @@ public record CatalogueTransition(CatalogueRecords records) {
         Counters counters = records.counters(before);
         if (table == null) {
             Reply rejection = MigrationDeclarations.rejection(definition, declare.migration());
-            return rejection == null ? new Reply.TableIs(create(declare, false, counters, writes)) : rejection;
+            return rejection == null ? new Reply.TableIs(create(declare, null, counters, writes)) : rejection;
         }
         boolean sameOwner = declare.resource() != null && declare.resource().equals(table.resource());
         if (table.status() == Table.Status.DELETING) {
@@ -117,15 +118,15 @@ public record CatalogueTransition(CatalogueRecords records) {
     /**
      * Creates a table. The name must be unused.
      *
-     * @param loading whether the table's initial items are loaded from another source
+     * @param loaderOrNull the job that loads the table's initial items
      */
-    Table create(Command.DeclareTable declare, boolean loading, Counters counters, WriteBatch writes) {
+    Table create(Command.DeclareTable declare, Job loaderOrNull, Counters counters, WriteBatch writes) {
         TableDefinition definition =
                 InsightsSettings.withChangeTime(declare.definition().ofExisting(), declare.nowMillis());
         int next = counters.nextTable()
                 + Table.numbersTaken(definition)
                 + definition.placedIndexes().size();
-        Migration migration = MigrationDeclarations.ofNewTable(declare.migration(), loading, next);
+        Migration migration = MigrationDeclarations.ofNewTable(declare.migration(), loaderOrNull != null, next);
         Table empty = new Table(
                         counters.nextTable(),
                         declare.id(),
@@ -136,7 +137,7 @@ public record CatalogueTransition(CatalogueRecords records) {
                 .withSinks(declare.sinks() == null ? List.of() : declare.sinks());
         Table declared = migration == null ? empty : empty.withMigration(migration);
         // Every group accepts items of any table, but must first learn for which consumers to capture changes.
-        Table created = loading ? declared.loading() : declared.activatedIfReady();
+        Table created = loaderOrNull == null ? declared.activatedIfReady() : loaderOrNull.loading(declared);
         records.add(writes, created);
         records.save(writes, counters.next(migration == null ? next : next + 1));
         return created;

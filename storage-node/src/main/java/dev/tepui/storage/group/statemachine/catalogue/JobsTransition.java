@@ -38,9 +38,10 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
         if (rejection != null) {
             return rejection;
         }
+        Job job = known == null ? begin.job() : known;
         // This also increments the catalogue version.
-        Table table = tables.create(declare, true, records.counters(step.before()), step.writes());
-        save((known == null ? begin.job() : known).withTargetTable(table.number()), step);
+        Table table = tables.create(declare, job, records.counters(step.before()), step.writes());
+        save(job.withTargetTable(table.number()), step);
         return new Reply.TableIs(table);
     }
 

@@ -36,7 +36,9 @@ public record RestoreTransition(CatalogueRecords records, JobsTransition jobs) {
         if (rejection != null) {
             return rejection;
         }
-        records.save(step.writes(), stage.job() == null ? staged.activatedIfReady() : staged.loading());
+        records.save(
+                step.writes(),
+                stage.job() == null ? staged.activatedIfReady() : stage.job().loading(staged));
         records.note(step.writes(), StoreLayout.Entries.STAGED, current.id(), staged.id());
         int numbers = Table.numbersTaken(staged.definition())
                 + staged.definition().placedIndexes().size();

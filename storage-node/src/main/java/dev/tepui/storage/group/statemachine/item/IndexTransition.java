@@ -23,6 +23,9 @@ import java.util.List;
  * never lags.
  */
 final class IndexTransition {
+    /** A group does not know the table's hash seed. It stores each entry under the hash of its item. */
+    private static final int UNKNOWN_SEED = 0;
+
     /**
      * A change of one index. {@code before} or {@code after} is null when the index has no entry for that version of
      * the item.
@@ -55,14 +58,14 @@ final class IndexTransition {
         long growth = item.sizeBytes() - old.sizeBytes();
         for (int i = 0; i < indexes.indexes().size(); i++) {
             IndexSchema schema = indexes.schema(i);
-            KeyCodec codec = KeyCodec.ofLocalIndex(key.table(), schema);
+            KeyCodec codec = KeyCodec.ofLocalIndex(UNKNOWN_SEED, schema);
             Change change =
                     new Change(schema.number(), IndexEntry.of(schema, codec, old), IndexEntry.of(schema, codec, item));
             growth += change.growthBytes();
             changes.add(change);
         }
         growthBytes = growth;
-        Bytes partition = KeyCodec.ofLocalIndex(key.table(), indexes.schema(0)).partitionOf(key.key());
+        Bytes partition = KeyCodec.ofLocalIndex(UNKNOWN_SEED, indexes.schema(0)).partitionOf(key.key());
         collectionKey = StoreLayout.itemCollection(shard.group(), key.table(), key.hash(), partition);
         collection = ItemCollection.decode(view.get(Family.STATISTICS, collectionKey));
     }
@@ -122,7 +125,7 @@ final class IndexTransition {
         }
     }
 
-    private static byte[] diskKey(int number, IndexEntry entry) {
-        return StoreLayout.item(number, entry.key().hash(), entry.key().bytes());
+    private byte[] diskKey(int number, IndexEntry entry) {
+        return StoreLayout.item(number, write.key().hash(), entry.key().bytes());
     }
 }
