@@ -44,6 +44,10 @@ class RealLoadFollowingTest {
     private static final int CELLS_MAX = 3;
     private static final String AUTOSCALING =
             "{\"spec\": {\"autoscaling\": {\"minCells\": 1, \"maxCells\": " + CELLS_MAX + "}}}";
+
+    /** An idle member uses a quarter of the small limit, which is too close to the threshold for scaling in. */
+    private static final String WHOLE_CORE = "{\"spec\": {\"resources\": {\"limits\": {\"cpu\": \"1\"}}}}";
+
     private static final String TABLE = "sessions";
     private static final Duration SLICE = Duration.ofMinutes(1);
 
@@ -109,8 +113,11 @@ class RealLoadFollowingTest {
         phases.end(CELLS_MAX + " cells at the full load");
 
         stopLoad(phases);
+        cluster.run("kubectl patch" + pool + " --type=merge -p '" + WHOLE_CORE + "'");
+        awaitThat("the members have restarted", this::isSettled);
+        phases.begin();
         awaitThat("the pool scales in", () -> cells() < CELLS_MAX);
-        phases.end(CELLS_MAX + " cells at the low load");
+        phases.end(CELLS_MAX + " cells with whole cores at the low load");
         awaitThat("the groups have moved", this::isSettled);
         phases.end("groups move and members stop");
         System.out.println(phases);
