@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class HnswIndexProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
+    /** Without the optimizing compiler and SIMD instructions, a build can take minutes on busy cores. */
+    private static final Duration BUILD_PATIENCE = Duration.ofMinutes(6);
+
     private static final int COUNT = 20_000;
     private static final int DIMENSIONS = 32;
     private static final int BATCH = 25;
@@ -48,6 +52,7 @@ class HnswIndexProcessTest {
             new ClusteredVectors(Seed.random(HnswIndexProcessTest.class), DIMENSIONS, 400);
 
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldBuildAnHnswIndexForManyVectorsThatAreSearched(@TempDir Path root) throws Exception {
         try (NodeProcess node = new NodeProcess(root, "a-0", "127.62.1.1")) {
             node.start();
@@ -70,7 +75,8 @@ class HnswIndexProcessTest {
 
             // These items belong to other topics than the searched ones.
             putBatch(node, COUNT);
-            await().atMost(PATIENCE)
+            await().atMost(BUILD_PATIENCE)
+                    .failFast(() -> assertThat(node.log()).doesNotContain("low recall"))
                     .until(() -> search(node, wanted.getFirst()).size() == TOP_K
                             && node.metric("tepui_vectors_in_graphs") > 0.99 * COUNT);
 
