@@ -6,7 +6,6 @@ import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
-import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,19 +50,24 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
         } catch (IOException e) {
             throw new StoreException("cannot read the manifest of the snapshot in " + directory, e);
         }
-        BinaryReader in = new BinaryReader(bytes);
-        int version = in.getByte();
+        // A newer layout may have another checksum, and must not be reported as damage.
+        int version = new BinaryReader(bytes).getByte();
         if (version != VERSION && version != WITH_HASHES) {
             throw new EncodingException("snapshot of unknown version " + version + " in " + directory);
         }
+        try {
+            return decode(BinaryReader.ofChecksummed(bytes));
+        } catch (EncodingException e) {
+            throw new EncodingException("damaged manifest of the snapshot in " + directory + ": " + e.getMessage());
+        }
+    }
+
+    private static SnapshotManifest decode(BinaryReader in) {
+        int version = in.getByte();
         int group = in.getInt();
         StateMachine.Position position = new StateMachine.Position(in.getLong(), in.getLong());
         List<String> files = in.getList(BinaryReader::getString);
         byte[] ownership = version == VERSION ? null : in.getBytes();
-        int length = in.position();
-        if (in.getInt() != Digests.crc32c(bytes, length)) {
-            throw new EncodingException("damaged manifest of the snapshot in " + directory);
-        }
         in.expectEnd();
         return new SnapshotManifest(
                 group, position, List.copyOf(files), ownership == null ? null : HashOwnership.decode(group, ownership));

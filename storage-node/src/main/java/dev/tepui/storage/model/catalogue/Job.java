@@ -111,14 +111,7 @@ public record Job(
     /** Returns this job with the given target table. */
     public Job withTargetTable(int table) {
         Work filling = switch (work) {
-            case Restore restore ->
-                new Restore(
-                        table,
-                        restore.archive(),
-                        restore.atMillis(),
-                        restore.sourceTableArn(),
-                        restore.backup(),
-                        restore.hashSeed());
+            case Restore restore -> restore.withTable(table);
             case Import files -> new Import(table, files.request());
             case Export export -> export;
             case BulkPut put -> put;
@@ -207,17 +200,9 @@ public record Job(
      * @param backup the id of the backup, or null for a restore from continuous backups (PITR)
      * @param hashSeed the source's hash seed, which the new table inherits; 0 if the table gets its own
      */
+    @RecordBuilder
     public record Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup, int hashSeed)
-            implements Work {
-        /** A restore into a table that has its own hash seed. */
-        public Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup) {
-            this(table, archive, atMillis, sourceTableArn, backup, 0);
-        }
-
-        public Restore withHashSeed(int seed) {
-            return new Restore(table, archive, atMillis, sourceTableArn, backup, seed);
-        }
-    }
+            implements Work, JobRestoreBuilder.With {}
 
     /**
      * Exports the items of an archive, or their changes, to files in a bucket.

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.zip.CRC32C;
 
 /**
@@ -38,18 +39,18 @@ public final class KeyCodec {
      */
     private static final Bytes AFTER_ALL = afterAll();
 
-    private final int hashSeed;
+    private final ToIntFunction<byte[]> placement;
     private final List<AttributeDefinition> attributes;
     private final int partitionAttributes;
 
     /**
      * Creates the codec of a key with the given attributes, in order.
      *
-     * @param hashSeed the number that is included in the hash
+     * @param placement returns the hash of an encoded partition key
      * @param partitionAttributes how many leading attributes form the partition key
      */
-    private KeyCodec(int hashSeed, List<AttributeDefinition> attributes, int partitionAttributes) {
-        this.hashSeed = hashSeed;
+    private KeyCodec(ToIntFunction<byte[]> placement, List<AttributeDefinition> attributes, int partitionAttributes) {
+        this.placement = placement;
         this.attributes = List.copyOf(attributes);
         this.partitionAttributes = partitionAttributes;
     }
@@ -60,7 +61,7 @@ public final class KeyCodec {
         List<AttributeDefinition> attributes = definition.keySchema().stream()
                 .map(element -> new AttributeDefinition(element.attribute(), definition.typeOf(element.attribute())))
                 .toList();
-        return new KeyCodec(table.hashSeed(), attributes, 1);
+        return new KeyCodec(seeded(table.hashSeed()), attributes, 1);
     }
 
     /** The codec of one of a table's global secondary indexes, or of its primary key if the name is null. */
@@ -72,21 +73,26 @@ public final class KeyCodec {
 
     /** The codec of a local secondary index, whose partitions are co-located with those of its table. */
     public static KeyCodec ofLocalIndex(int hashSeed, IndexSchema schema) {
-        return ofIndex(hashSeed, schema);
+        return ofIndex(seeded(hashSeed), schema);
+    }
+
+    /** The codec of a local secondary index within one item collection, whose hash is already known. */
+    public static KeyCodec ofItemCollection(int hash, IndexSchema schema) {
+        return ofIndex(partition -> hash, schema);
     }
 
     /** The codec of a global secondary index, whose partitions are placed like those of a separate table. */
     public static KeyCodec ofGlobalIndex(IndexSchema schema) {
-        return ofIndex(schema.number(), schema);
+        return ofIndex(seeded(schema.number()), schema);
     }
 
-    private static KeyCodec ofIndex(int hashSeed, IndexSchema schema) {
+    private static KeyCodec ofIndex(ToIntFunction<byte[]> placement, IndexSchema schema) {
         // The index key may include the table's key attributes. The set ensures that each occurs once.
         Set<AttributeDefinition> attributes = new LinkedHashSet<>(schema.partition());
         attributes.addAll(schema.sort());
         attributes.addAll(schema.tableKey());
         return new KeyCodec(
-                hashSeed, List.copyOf(attributes), schema.partition().size());
+                placement, List.copyOf(attributes), schema.partition().size());
     }
 
     /** An encoded key. {@code hash} is 0 to 65,535, and {@code bytes} holds the partition key and the sort key. */
@@ -160,7 +166,7 @@ public final class KeyCodec {
         for (int i = 0; i < leading.size(); i++) {
             put(out, attributes.get(i).type(), leading.get(i));
             if (i + 1 == partitionAttributes) {
-                hash = hash(out.toByteArray());
+                hash = placement.applyAsInt(out.toByteArray());
             }
         }
         return new Key(hash, new Bytes(out.toByteArray()));
@@ -168,7 +174,7 @@ public final class KeyCodec {
 
     /** Computes this table's hash for a key (without hash) from another table with the same key attributes. */
     public Key place(Bytes key) {
-        return new Key(hash(partitionOf(key).array()), key);
+        return new Key(placement.applyAsInt(partitionOf(key).array()), key);
     }
 
     /** The part of a key (without hash) that is the partition key. */
@@ -274,12 +280,16 @@ public final class KeyCodec {
                 last == 0xFFFF ? AFTER_ALL : OrderedBytes.afterPrefix(to));
     }
 
+    private static ToIntFunction<byte[]> seeded(int hashSeed) {
+        return partition -> hash(hashSeed, partition);
+    }
+
     /**
      * The 16-bit hash that places a partition: CRC-32C of the hash seed and the encoded partition key, mixed by
      * MurmurHash3's finalizer. CRC-32C is in the JDK, is one instruction on common CPUs, and has a fixed specification.
      * A CRC alone is linear, so keys that differ in few bits could share their upper bits; the finalizer prevents that.
      */
-    int hash(byte[] partition) {
+    private static int hash(int hashSeed, byte[] partition) {
         CRC32C crc = new CRC32C();
         crc.update(new BinaryWriter(4).putInt(hashSeed).toByteArray());
         crc.update(partition, 0, partition.length);

@@ -27,6 +27,7 @@ import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
 import dev.tepui.storage.model.table.VectorIndex;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The binary format of tables and their definitions in the catalogue and the log. {@link EnumCodes} has the codes of
@@ -127,30 +128,22 @@ public final class TableCodec {
 
     /** Reads a table. */
     public static Table get(BinaryReader in) {
-        if (in.peekByte() != MIGRATION) {
-            return getWithoutMigration(in);
-        }
-        in.getByte();
-        Migration migration = MigrationCodec.get(in);
-        return getWithoutMigration(in).withStored(migration);
+        Migration migration = getPrefix(in, MIGRATION, MigrationCodec::get);
+        Generation generation = getPrefix(in, GENERATION, GenerationCodec::get);
+        Integer hashSeed = getPrefix(in, HASH_SEED, BinaryReader::getInt);
+        Table table = getWithoutPrefixes(in);
+        table = hashSeed == null ? table : table.withHashSeed(hashSeed);
+        table = generation == null ? table : table.withGeneration(generation);
+        return migration == null ? table : table.withStored(migration);
     }
 
-    private static Table getWithoutMigration(BinaryReader in) {
-        if (in.peekByte() != GENERATION) {
-            return getWithoutGeneration(in);
+    /** Reads the value of an optional prefix, or returns null if the next byte is not its tag. */
+    private static <T> T getPrefix(BinaryReader in, int tag, Function<BinaryReader, T> value) {
+        if (in.peekByte() != tag) {
+            return null;
         }
         in.getByte();
-        Generation generation = GenerationCodec.get(in);
-        return getWithoutGeneration(in).withGeneration(generation);
-    }
-
-    private static Table getWithoutGeneration(BinaryReader in) {
-        if (in.peekByte() != HASH_SEED) {
-            return getWithoutPrefixes(in);
-        }
-        in.getByte();
-        int hashSeed = in.getInt();
-        return getWithoutPrefixes(in).withHashSeed(hashSeed);
+        return value.apply(in);
     }
 
     private static Table getWithoutPrefixes(BinaryReader in) {

@@ -75,19 +75,14 @@ public final class Generations {
     public static Table promote(Table staged, Table current, long nowMillis) {
         Table defined = withoutNewIndexes(staged, current.definition(), nowMillis);
         Generation generation = staged.generation();
-        return new Table(
-                        staged.number(),
-                        staged.id(),
-                        current.definition(),
-                        Table.Status.ACTIVE,
-                        current.resource(),
-                        current.createdAtMillis(),
-                        current.history(),
-                        defined.consumers(),
-                        defined.timeToLive(),
-                        defined.continuousBackups(),
-                        new Generation(Phase.OPENING, generation.restore(), generation.replaces(), nowMillis),
-                        staged.hashSeed())
+        return TableBuilder.builder(defined)
+                .definition(current.definition())
+                .status(Table.Status.ACTIVE)
+                .resource(current.resource())
+                .createdAtMillis(current.createdAtMillis())
+                .history(current.history())
+                .generation(new Generation(Phase.OPENING, generation.restore(), generation.replaces(), nowMillis))
+                .build()
                 .withStored(inherit(
                         staged.consumers().replicas(), current.consumers().replicas()));
     }

@@ -132,19 +132,13 @@ public record Table(
         ContinuousBackups backups =
                 continuousBackups.withDesired(changed.options().continuousBackups(), nowMillis);
         Consumers known = consumers.with(consumers.replicas().changed(definition, changed, nowMillis));
-        return new Table(
-                number,
-                id,
-                changed,
-                status,
-                resource,
-                createdAtMillis,
-                history.after(definition, changed, nowMillis),
-                archived(known.withDesired(changed, nowMillis, nextNumber), continuousBackups, backups),
-                timeToLive.withDesired(changed.timeToLiveAttribute()),
-                backups,
-                generation,
-                hashSeed);
+        return TableBuilder.builder(this)
+                .definition(changed)
+                .history(history.after(definition, changed, nowMillis))
+                .consumers(archived(known.withDesired(changed, nowMillis, nextNumber), continuousBackups, backups))
+                .timeToLive(timeToLive.withDesired(changed.timeToLiveAttribute()))
+                .continuousBackups(backups)
+                .build();
     }
 
     /** Returns the consumers with the PITR archive of {@code before} replaced by that of {@code after}. */

@@ -50,7 +50,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
             Backup backup = backup(source.backupArn(), catalogue);
             return backup == null
                     ? rejected(Kind.BACKUP_NOT_FOUND, "Backup not found: " + source.backupArn())
-                    : beginIfKeyMatches(backup.table(), of(backup, backup.atMillis()), catalogue, beginRestore);
+                    : beginIfKeyMatches(backup.table(), of(backup, backup.atMillis(), catalogue), beginRestore);
         }
         if (source.importArn() != null) {
             Job job = catalogue.jobs().get(after(IMPORT, source.importArn()));
@@ -67,11 +67,10 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
     }
 
     private CompletionStage<Reply> beginIfKeyMatches(
-            Table origin, Job.Restore work, Catalogue catalogue, Function<Job.Restore, CompletionStage<Reply>> begin) {
+            Table origin, Job.Restore work, Function<Job.Restore, CompletionStage<Reply>> begin) {
         List<String> key = keyOf(origin.definition());
-        boolean inheritsSeed = PoolFeature.INHERITED_HASH_SEEDS.isIn(catalogue.poolVersion());
         return key.equals(keyOf(target))
-                ? begin.apply(inheritsSeed ? work.withHashSeed(origin.hashSeed()) : work)
+                ? begin.apply(work)
                 : rejected(
                         Kind.VALIDATION, "A restored table must have the key of its source: " + String.join(", ", key));
     }
@@ -131,7 +130,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         }
         long moment = atMillis == 0 ? newest.times().latestMillis() : wholeSecond(atMillis);
         return history.at(moment)
-                .map(source -> beginIfKeyMatches(source.table(), of(source, moment, catalogue), catalogue, begin))
+                .map(source -> beginIfKeyMatches(source.table(), of(source, moment, catalogue), begin))
                 .orElseGet(() -> rejectTime(history, moment));
     }
 
@@ -169,14 +168,19 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         return at < 0 ? "" : arn.substring(at + mark.length());
     }
 
-    private Job.Restore of(Backup backup, long atMillis) {
+    private Job.Restore of(Backup backup, long atMillis, Catalogue catalogue) {
         return new Job.Restore(
-                0, backup.archive(), atMillis, tableArn(backup.table().name()), backup.id());
+                0,
+                backup.archive(),
+                atMillis,
+                tableArn(backup.table().name()),
+                backup.id(),
+                inheritedSeed(backup.table(), catalogue));
     }
 
     private Job.Restore of(Incarnation source, long atMillis, Catalogue catalogue) {
         if (source.backup() != null) {
-            return of(source.backup(), atMillis);
+            return of(source.backup(), atMillis, catalogue);
         }
         Archive archive = source.times().archive(identity.pool().get(), source.table());
         return new Job.Restore(
@@ -184,7 +188,13 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
                 archive.storableIn(catalogue.poolVersion()),
                 atMillis,
                 tableArn(source.table().name()),
-                null);
+                null,
+                inheritedSeed(source.table(), catalogue));
+    }
+
+    /** Returns 0, which gives the new table its own seed, until all members can read an inherited one. */
+    private static int inheritedSeed(Table source, Catalogue catalogue) {
+        return PoolFeature.INHERITED_HASH_SEEDS.isIn(catalogue.poolVersion()) ? source.hashSeed() : 0;
     }
 
     private String tableArn(String name) {

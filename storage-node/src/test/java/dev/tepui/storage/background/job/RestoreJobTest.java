@@ -176,7 +176,7 @@ class RestoreJobTest {
     private void begin() {
         // The job runner under test does this work instead.
         pool.stopBackups(true);
-        Job.Restore restore = new Job.Restore(0, ARCHIVE, AT_MILLIS, "arn", null);
+        Job.Restore restore = new Job.Restore(0, ARCHIVE, AT_MILLIS, "arn", null, 0);
         Job job = new Job(
                 "job",
                 restore,

@@ -117,7 +117,7 @@ class BackupsPropertyTest {
         if (table == null) {
             String backup = random.nextBoolean() ? any("b") : null;
             Archive archive = new Archive("pool", "some", "archive", 2);
-            Job.Restore restore = new Job.Restore(0, archive, 5_000, "arn", backup);
+            Job.Restore restore = new Job.Restore(0, archive, 5_000, "arn", backup, 0);
             return random.nextInt(3) == 0
                     ? declare
                     : new Command.BeginJob(

@@ -93,8 +93,8 @@ final class BackupsMessages {
         all.put("request-keep-backups", request(new Command.KeepBackups(List.of(BACKUP))));
         all.put("request-mark-backup", request(new Command.MarkBackup("b1", true)));
         all.put("request-remove-backup", request(new Command.RemoveBackup("b1")));
-        Job.Work restore = new Job.Restore(7, ARCHIVE, MILLIS, ARN, "b1");
-        Job.Work continuous = new Job.Restore(7, ARCHIVE, MILLIS, ARN, null);
+        Job.Work restore = new Job.Restore(7, ARCHIVE, MILLIS, ARN, "b1", 0);
+        Job.Work continuous = new Job.Restore(7, ARCHIVE, MILLIS, ARN, null, 0);
         Job.Work export = new Job.Export(ARN, ARCHIVE, MILLIS, MILLIS + 1_000, "{}");
         all.put(
                 "request-begin-restore",
@@ -122,7 +122,8 @@ final class BackupsMessages {
     private static void addEndsAndCrashes(Map<String, Object> all, Archive archive) {
         List<Position> ends = List.of(Position.endOf(1L << 40), new Position(7, 2));
         Job.Attempt attempt = new Job.Attempt(300, "an-attempt");
-        Job restore = job(new Job.Restore(7, archive.endingAt(ends), MILLIS, ARN, null), Job.Status.RUNNING, 0, null);
+        Job restore =
+                job(new Job.Restore(7, archive.endingAt(ends), MILLIS, ARN, null, 0), Job.Status.RUNNING, 0, null);
         all.put("request-finish-backup-with-ends", request(new Command.FinishBackup("b1", MILLIS, 3, 1L << 33, ends)));
         all.put("request-note-crash", request(new Command.NoteCrash("j1", attempt)));
         all.put("reply-restore-is-with-ends-and-crashes", new Reply.JobIs(restore.crashed(attempt)));

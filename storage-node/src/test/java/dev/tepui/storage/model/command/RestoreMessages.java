@@ -20,7 +20,7 @@ final class RestoreMessages {
 
     static void add(Map<String, Object> all) {
         Generation.Restore restore = new Generation.Restore("a-restore", "an-id", "orders@1764000000000");
-        Job.Restore work = new Job.Restore(0, new Archive("a-pool", "an-id", "backup-b1", 2), MILLIS, "arn", "b1");
+        Job.Restore work = new Job.Restore(0, new Archive("a-pool", "an-id", "backup-b1", 2), MILLIS, "arn", "b1", 0);
         Job job = new Job(
                 "j1", work, 2, Collections.emptySortedSet(), Job.Status.RUNNING, MILLIS, 0, Job.Counts.NONE, null);
         Table table = new Table(3, "next-id", PLAIN, Table.Status.ACTIVE, "a-resource", MILLIS)

@@ -98,7 +98,7 @@ class IndexEntryTest {
         IndexSchema schema = write.indexes().schema(position);
         return IndexEntry.of(
                 schema,
-                KeyCodec.ofLocalIndex(write.key().table(), schema),
+                KeyCodec.ofItemCollection(write.key().hash(), schema),
                 item == null ? ItemVersion.NONE : ItemVersion.of(item));
     }
 }

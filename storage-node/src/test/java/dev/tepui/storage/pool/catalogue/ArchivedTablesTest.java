@@ -309,7 +309,8 @@ class ArchivedTablesTest {
                                 "pool", source.id(), source.continuousBackups().archive(), 3),
                         70_000,
                         ARN + "orders",
-                        null));
+                        null,
+                        0));
         Command load = new Command.LoadItems(
                 restored.number(), List.of(new Command.LoadedItem(0, new Bytes(new byte[] {1}), item())), null);
         time.pass(MINUTE);

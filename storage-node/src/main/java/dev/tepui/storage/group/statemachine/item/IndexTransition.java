@@ -23,9 +23,6 @@ import java.util.List;
  * never lags.
  */
 final class IndexTransition {
-    /** A group does not know the table's hash seed. It stores each entry under the hash of its item. */
-    private static final int UNKNOWN_SEED = 0;
-
     /**
      * A change of one index. {@code before} or {@code after} is null when the index has no entry for that version of
      * the item.
@@ -58,14 +55,15 @@ final class IndexTransition {
         long growth = item.sizeBytes() - old.sizeBytes();
         for (int i = 0; i < indexes.indexes().size(); i++) {
             IndexSchema schema = indexes.schema(i);
-            KeyCodec codec = KeyCodec.ofLocalIndex(UNKNOWN_SEED, schema);
+            KeyCodec codec = KeyCodec.ofItemCollection(key.hash(), schema);
             Change change =
                     new Change(schema.number(), IndexEntry.of(schema, codec, old), IndexEntry.of(schema, codec, item));
             growth += change.growthBytes();
             changes.add(change);
         }
         growthBytes = growth;
-        Bytes partition = KeyCodec.ofLocalIndex(UNKNOWN_SEED, indexes.schema(0)).partitionOf(key.key());
+        Bytes partition =
+                KeyCodec.ofItemCollection(key.hash(), indexes.schema(0)).partitionOf(key.key());
         collectionKey = StoreLayout.itemCollection(shard.group(), key.table(), key.hash(), partition);
         collection = ItemCollection.decode(view.get(Family.STATISTICS, collectionKey));
     }
@@ -125,7 +123,7 @@ final class IndexTransition {
         }
     }
 
-    private byte[] diskKey(int number, IndexEntry entry) {
-        return StoreLayout.item(number, write.key().hash(), entry.key().bytes());
+    private static byte[] diskKey(int number, IndexEntry entry) {
+        return StoreLayout.item(number, entry.key().hash(), entry.key().bytes());
     }
 }

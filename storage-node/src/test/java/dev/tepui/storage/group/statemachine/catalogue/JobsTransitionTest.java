@@ -28,7 +28,7 @@ class JobsTransitionTest {
     }
 
     private static Job restore(String id, String backup) {
-        return job(id, new Job.Restore(0, new Archive("pool", "t-1", "backup-b1", 2), 5000, ARN, backup));
+        return job(id, new Job.Restore(0, new Archive("pool", "t-1", "backup-b1", 2), 5000, ARN, backup, 0));
     }
 
     private static Command.DeclareTable table(String name, String id) {
