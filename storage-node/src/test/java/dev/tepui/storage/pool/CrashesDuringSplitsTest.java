@@ -3,6 +3,8 @@ package dev.tepui.storage.pool;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Slow;
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.CrashPoints.Step;
 import dev.tepui.storage.property.Seed;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ class CrashesDuringSplitsTest {
             try (PoolInProcess pool = new PoolInProcess(root.resolve("round-" + round), 3, 1)) {
                 pool.purgeMillis = random.nextBoolean() ? 100 : 1 << 30;
                 pool.form();
+                pool.change(new Command.RaiseVersion(PoolVersion.NEWEST));
                 PoolWriter writer = new PoolWriter(pool);
                 writer.start();
                 try {

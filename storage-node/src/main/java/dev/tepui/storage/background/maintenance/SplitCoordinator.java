@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Plans and performs group splits. A group's leader plans a split when the pool has too few groups
  * ({@link SplitPolicy}) and all members of the group are available, because an unavailable member cannot help the new
- * group until that group has a leader. The leader also performs every planned split of its group: it splits the group,
- * starts an election on its own replica of the new group, and reports to the catalogue once the new group responds.
+ * group until that group has a leader. The leader also performs every planned split of its group: it prepares and
+ * splits the group, starts an election on its own replica of the new group, and reports to the catalogue once the new
+ * group responds.
  *
  * <p>The coordinator is stateless. The plan is stored in the placement and every step is idempotent, so a new leader
  * can resume after a failover. See docs/decisions/sharding.md.
@@ -83,7 +84,7 @@ public final class SplitCoordinator implements Worker {
         PlannedSplit planned = placement.planned();
         if (planned != null) {
             return leader(planned.group())
-                    .map(leader -> performSplit(leader, planned, placement.plannedChild()))
+                    .map(leader -> prepareAndSplit(leader, planned, placement.plannedChild(), 0))
                     .orElseGet(SplitCoordinator::nothing);
         }
         if (!parts.placements().supports(PoolFeature.SPLITS)) {
@@ -118,6 +119,26 @@ public final class SplitCoordinator implements Worker {
                                 reason);
                     }
                     obstacle = reason;
+                });
+    }
+
+    /** The pause between the steps leaves most of the group's time to its clients. */
+    private CompletionStage<Void> prepareAndSplit(Replica leader, PlannedSplit planned, int child, int tries) {
+        if (!parts.placements().supports(PoolFeature.PREPARED_SPLITS)) {
+            return performSplit(leader, planned, child);
+        }
+        return parts.groups()
+                .write(planned.group(), new Command.PrepareSplit(child, planned.firstHash()))
+                .thenCompose(reply -> {
+                    if (reply instanceof Reply.Done) {
+                        return performSplit(leader, planned, child);
+                    }
+                    if (closed || tries >= TRIES || !leader.isLeader()) {
+                        return nothing();
+                    }
+                    return parts.scheduler()
+                            .after(PAUSE_MILLIS)
+                            .thenCompose(over -> prepareAndSplit(leader, planned, child, tries + 1));
                 });
     }
 

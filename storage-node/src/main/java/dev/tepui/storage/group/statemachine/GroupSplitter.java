@@ -10,7 +10,6 @@ import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.BinaryReader;
-import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.ExpiryCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
@@ -22,92 +21,46 @@ import dev.tepui.storage.model.table.ExpiryState;
  * and the progress of archives and indexes, transaction tokens and decisions, item collections, and its share of the
  * tables' statistics. The changes themselves stay with the parent, see {@link HashOwnership#begin}.
  *
- * <p>Potentially large data is written first, in several batches. It is not read before the last batch, which performs
- * the split, and reapplying the entry after a crash writes identical data.
+ * <p>{@link SplitCopy} writes the potentially large data first. One batch writes the rest, and so performs the split.
  */
 final class GroupSplitter {
-    /** Maximum bytes of copied data in memory at a time. */
-    private static final int BATCH_BYTES = 1 << 20;
-
-    private final Store store;
     private final ReadView before;
     private final HashOwnership parent;
     private final Split split;
+    private final WriteBatch writes = new WriteBatch();
 
-    /** The copies that are not written yet. */
-    private WriteBatch copies = new WriteBatch();
-
-    private int copiedBytes;
-
-    /** The changes to the parent, which must not become visible before the rest. */
-    private final WriteBatch last = new WriteBatch();
-
-    private GroupSplitter(Store store, ReadView before, HashOwnership parent, Split split) {
-        this.store = store;
+    private GroupSplitter(ReadView before, HashOwnership parent, Split split) {
         this.before = before;
         this.parent = parent;
         this.split = split;
     }
 
     /**
-     * Splits a group in a store that holds its state up to the preceding entry.
+     * Splits a group in a store that holds its state up to the preceding entry, and a finished {@link SplitCopy}.
      *
      * @param position the position of the split entry
      */
     static void perform(Store store, HashOwnership parent, Split split, Position position, PendingBootstrap bootstrap) {
         try (Store.Snapshot before = store.snapshot()) {
-            GroupSplitter division = new GroupSplitter(store, before, parent, split);
-            division.copy(Family.REQUESTS);
-            division.copy(Family.TRANSACTIONS);
-            division.copyChangeLog();
-            division.splitStatistics();
-            division.splitExpiries();
-            division.writeCopies();
-            division.finish(position, bootstrap);
+            GroupSplitter splitter = new GroupSplitter(before, parent, split);
+            splitter.copyChangeLog();
+            splitter.splitStatistics();
+            splitter.splitExpiries();
+            splitter.finish(position, bootstrap);
+            store.write(splitter.writes);
         }
     }
 
     private void finish(Position position, PendingBootstrap bootstrap) {
-        parent.without(split).save(last);
-        parent.child(split).save(last);
-        last.put(Family.META, StoreLayout.applied(split.parent()), AppliedPosition.encode(position));
-        last.put(Family.META, StoreLayout.applied(split.child()), AppliedPosition.encode(bootstrap.position()));
-        bootstrap.save(last);
-        store.write(last);
+        parent.without(split).save(writes);
+        parent.child(split).save(writes);
+        writes.put(Family.META, StoreLayout.applied(split.parent()), AppliedPosition.encode(position));
+        writes.put(Family.META, StoreLayout.applied(split.child()), AppliedPosition.encode(bootstrap.position()));
+        bootstrap.save(writes);
     }
 
     private void put(Family family, byte[] key, byte[] value) {
-        byte[] own = new BinaryWriter(key.length)
-                .putInt(split.child())
-                .putRaw(key, Integer.BYTES, key.length - Integer.BYTES)
-                .toByteArray();
-        copies.put(family, own, value);
-        copiedBytes += own.length + value.length;
-        if (copiedBytes >= BATCH_BYTES) {
-            writeCopies();
-        }
-    }
-
-    private void writeCopies() {
-        store.write(copies);
-        copies = new WriteBatch();
-        copiedBytes = 0;
-    }
-
-    private void copy(Family family) {
-        copy(family, StoreLayout.groupFrom(split.parent()), StoreLayout.groupTo(split.parent()));
-    }
-
-    /** Copies a range and returns whether it held anything. */
-    private boolean copy(Family family, byte[] from, byte[] to) {
-        boolean found = false;
-        try (Cursor cursor = before.scan(family, from, to, true)) {
-            while (cursor.next()) {
-                put(family, cursor.key(), cursor.value());
-                found = true;
-            }
-        }
-        return found;
+        writes.put(family, StoreLayout.transposed(key, split.parent(), split.child()), value);
     }
 
     /** Copies everything except the change records, of which there may be very many. */
@@ -151,12 +104,12 @@ final class GroupSplitter {
                     parent.shard().lastHash() + 1 - parent.shard().firstHash());
             put(Family.STATISTICS, key, upper.encode());
             if (upper != whole) {
-                last.put(Family.STATISTICS, key, whole.without(upper).encode());
+                writes.put(Family.STATISTICS, key, whole.without(upper).encode());
             }
             byte[] next = StoreLayout.statistics(group, table + 1);
             byte[] collections = StoreLayout.itemCollectionsFrom(group, table, split.firstHash());
-            if (copy(Family.STATISTICS, collections, next)) {
-                last.deleteRange(Family.STATISTICS, collections, next);
+            if (tableFrom(Family.STATISTICS, collections) == table) {
+                writes.deleteRange(Family.STATISTICS, collections, next);
             }
             table = tableFrom(Family.STATISTICS, next);
         }
@@ -171,11 +124,11 @@ final class GroupSplitter {
             ExpiryState state = ExpiryCodec.decode(before.get(Family.EXPIRY, key));
             put(Family.EXPIRY, key, ExpiryCodec.encode(state.ofNewGroup()));
             if (state.attribute() != null) {
-                last.deleteRange(
+                writes.deleteRange(
                         Family.EXPIRY,
                         StoreLayout.expiriesFrom(group, table, 0),
                         StoreLayout.expiriesEnd(group, table));
-                last.put(Family.EXPIRY, key, ExpiryCodec.encode(state.reindexed()));
+                writes.put(Family.EXPIRY, key, ExpiryCodec.encode(state.reindexed()));
             }
             table = tableFrom(Family.EXPIRY, StoreLayout.expiriesEnd(group, table));
         }

@@ -74,6 +74,9 @@ public final class GroupStateMachine implements StateMachine {
     /** Replaced after an import. */
     private volatile CachedState cached;
 
+    /** The copy for a split that has not happened yet, or null. Used only by the applying thread. */
+    private SplitCopy splitCopy;
+
     private volatile Consumer<PendingBootstrap> splitListener = bootstrap -> {};
     private volatile IntConsumer changeListener = table -> {};
     private final List<Consumer<Catalogue>> listeners = new ArrayList<>();
@@ -161,6 +164,8 @@ public final class GroupStateMachine implements StateMachine {
                 }
                 if (request.command() instanceof Command.SplitGroup split && !shard.isCatalogue()) {
                     replies.add(CommandCodec.encode(split(split, request.atMillis(), position, overlay)));
+                } else if (request.command() instanceof Command.PrepareSplit prepare && !shard.isCatalogue()) {
+                    replies.add(CommandCodec.encode(prepareSplit(prepare)));
                 } else {
                     Overlay state = overlay;
                     PointView before = (family, key) -> use.admit(state.get(family, key));
@@ -188,6 +193,9 @@ public final class GroupStateMachine implements StateMachine {
         store.write(batch);
         cached.written(batch);
         vectors.changed(batch);
+        if (splitCopy != null) {
+            splitCopy.written(batch);
+        }
         if (overlay.touches(Family.CATALOGUE)) {
             publish(catalogueAfter(overlay.keys(Family.CATALOGUE)));
         }
@@ -211,6 +219,23 @@ public final class GroupStateMachine implements StateMachine {
         return flush();
     }
 
+    /** Does not change the group's own state, so the reply may differ between replicas. */
+    private Reply prepareSplit(Command.PrepareSplit command) {
+        HashOwnership ownership = rules.ownership();
+        boolean isPending = ownership.splitFor(command.child()) == null
+                && ownership.canBeSplit(command.child(), command.firstHash());
+        return !isPending || splitCopy(command.child(), command.firstHash()).advance()
+                ? new Reply.Done()
+                : new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, "the copy is incomplete");
+    }
+
+    private SplitCopy splitCopy(int child, int firstHash) {
+        if (splitCopy == null || !splitCopy.isFor(child, firstHash)) {
+            splitCopy = SplitCopy.begin(store, shard.group(), child, firstHash);
+        }
+        return splitCopy;
+    }
+
     /** Splits the group, if that is possible now. */
     private Reply split(Command.SplitGroup command, long atMillis, Position position, Overlay overlay) {
         HashOwnership ownership = rules.ownership();
@@ -218,7 +243,7 @@ public final class GroupStateMachine implements StateMachine {
         if (done != null) {
             return new Reply.SplitAt(done.index(), done.atMillis());
         }
-        if (!ownership.canBeSplit(command)) {
+        if (!ownership.canBeSplit(command.child(), command.firstHash())) {
             return new Reply.Rejected(
                     Reply.Rejected.Kind.VALIDATION,
                     "group " + shard.group() + " cannot be split at hash " + command.firstHash());
@@ -238,6 +263,8 @@ public final class GroupStateMachine implements StateMachine {
                 command.child(),
                 new Position(position.index(), Consensus.Bootstrap.TERM),
                 List.copyOf(command.voters()));
+        splitCopy(command.child(), command.firstHash()).finish();
+        splitCopy = null;
         GroupSplitter.perform(store, ownership, split, position, bootstrap);
         // Must happen before the new group can be bootstrapped and written to; see respond.
         rules = rules(ownership.without(split));
@@ -317,6 +344,7 @@ public final class GroupStateMachine implements StateMachine {
         int begun = imports + (hasCompleteState() ? 1 : 2);
         imports = begun;
         applied = AppliedPosition.START;
+        splitCopy = null;
         vectors.forget();
         stored().importFrom(directory, manifest, replaced);
 

@@ -108,6 +108,7 @@ final class Transition {
      */
     static boolean scansAll(Command command) {
         return command instanceof Command.SplitGroup
+                || command instanceof Command.PrepareSplit
                 || command instanceof Command.BeginSplit
                 || command instanceof Command.BeginBulkPut
                 || command instanceof Command.FinishRecovery;

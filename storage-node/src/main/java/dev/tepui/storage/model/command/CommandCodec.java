@@ -89,7 +89,7 @@ public final class CommandCodec {
                     TRANSACTION_TIME -> TransactionCodec.get(kind, in);
             case REOPEN_TABLE, FINISH_RECOVERY -> RecoveryCodec.get(kind, in);
             case STAGE_RESTORE, ADVANCE_RESTORE, SET_REPLACED_SINKS, SEAL_TABLE -> RestoreCommandCodec.get(kind, in);
-            case BEGIN_SPLIT, SPLIT_GROUP, FINISH_SPLIT, OF_ALL_GROUPS -> SplitCodec.get(kind, in);
+            case BEGIN_SPLIT, PREPARE_SPLIT, SPLIT_GROUP, FINISH_SPLIT, OF_ALL_GROUPS -> SplitCodec.get(kind, in);
             case MARK_TIME, NOTE_ARCHIVED, LOAD_ITEMS, NOTE_GAPS -> ArchiveCommandCodec.get(kind, in);
             case FINISH_BACKUP_WITH_ENDS,
                     NOTE_CRASH,

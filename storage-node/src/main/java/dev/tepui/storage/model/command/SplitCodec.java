@@ -13,6 +13,8 @@ final class SplitCodec {
         switch (command) {
             case Command.BeginSplit(var group, var firstHash) ->
                 CommandKind.BEGIN_SPLIT.put(out).putInt(group).putShort(firstHash);
+            case Command.PrepareSplit(var child, var firstHash) ->
+                CommandKind.PREPARE_SPLIT.put(out).putInt(child).putShort(firstHash);
             case Command.SplitGroup(var child, var firstHash, var voters) ->
                 CommandKind.SPLIT_GROUP
                         .put(out)
@@ -35,6 +37,7 @@ final class SplitCodec {
     static Command get(CommandKind kind, BinaryReader in) {
         return switch (kind) {
             case BEGIN_SPLIT -> new Command.BeginSplit(in.getInt(), in.getShort());
+            case PREPARE_SPLIT -> new Command.PrepareSplit(in.getInt(), in.getShort());
             case SPLIT_GROUP -> new Command.SplitGroup(in.getInt(), in.getShort(), in.getList(BinaryReader::getString));
             case FINISH_SPLIT ->
                 new Command.FinishSplit(

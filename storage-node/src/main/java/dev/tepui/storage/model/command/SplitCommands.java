@@ -15,6 +15,12 @@ public sealed interface SplitCommands permits Command {
     record BeginSplit(int group, int firstHash) implements OfSplitting {}
 
     /**
+     * Copies the next few records for a planned split, so that {@link SplitGroup} pauses the group only briefly. It is
+     * rejected until the leader's copy is complete, and then returns {@code Reply.Done}.
+     */
+    record PrepareSplit(int child, int firstHash) implements OfSplitting {}
+
+    /**
      * Splits this group. Returns {@code Reply.SplitAt}, also on a retry. It is rejected while transactions are in
      * progress in the group, which then pauses new ones for the split.
      *

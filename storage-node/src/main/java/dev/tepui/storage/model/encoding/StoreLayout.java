@@ -150,6 +150,11 @@ public final class StoreLayout {
         return new BinaryWriter(10).putInt(group).putInt(table).putShort(hash).toByteArray();
     }
 
+    /** STATISTICS: the hash in the key of an item collection; −1 for any other key. */
+    public static int hashOfItemCollection(byte[] key) {
+        return key.length > 2 * Integer.BYTES ? new BinaryReader(key, 2 * Integer.BYTES).getShort() : -1;
+    }
+
     /** REQUESTS: a request of an epoch. */
     public static byte[] request(int group, long epoch, UUID id) {
         return withId(requestsFrom(group, epoch), id);
@@ -358,6 +363,12 @@ public final class StoreLayout {
                 .putInt(group)
                 .putByte(what)
                 .toByteArray();
+    }
+
+    /** Returns the counterpart in another data group of a key that begins with its group, or of that group's end. */
+    public static byte[] transposed(byte[] key, int group, int other) {
+        ByteBuffer result = ByteBuffer.wrap(key.clone());
+        return result.putInt(0, result.getInt(0) - group + other).array();
     }
 
     /** STATISTICS, REQUESTS, CATALOGUE, CHANGES, EXPIRY, TRANSACTIONS: the first key of a group. */

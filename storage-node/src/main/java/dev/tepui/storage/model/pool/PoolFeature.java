@@ -60,6 +60,8 @@ public enum PoolFeature {
     DAMAGED_BACKUPS(13),
     /** A restored table has the hash seed of its source. */
     INHERITED_HASH_SEEDS(13),
+    /** A group copies its records in short steps before it splits. */
+    PREPARED_SPLITS(13),
 
     /** A migration has a quiet period, and groups mark the items written after the cutover. */
     CUTOVER_TRACKING(13, "A migration can set quietPeriodSeconds");

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.property.Seed;
@@ -24,9 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** Tests a split during which members of the group lose their data. */
+/** Tests a split that needs a long preparation, and during which members of the group lose their data. */
 class SplitCoordinatorTest {
     private static final MemberList MEMBERS = MemberList.parse("a/a0,b/b0,c/c0", 8010);
+
+    /** More than the coordinator sends in one round. */
+    private static final int STEPS = 300;
 
     private final VirtualTime time = new VirtualTime();
     private final MachineGroups pool = new MachineGroups(1);
@@ -36,6 +40,8 @@ class SplitCoordinatorTest {
 
     /** The voters named in each split attempt. The first attempt arrives while a transaction is in flight. */
     private final List<List<String>> tries = new ArrayList<>();
+
+    private int preparations;
 
     private final Groups groups = new Groups() {
         @Override
@@ -50,6 +56,11 @@ class SplitCoordinatorTest {
 
         @Override
         public CompletionStage<Reply> write(int group, Command command) {
+            if (command instanceof Command.PrepareSplit && ++preparations < STEPS) {
+                assertThat(tries).isEmpty();
+                return CompletableFuture.completedFuture(
+                        new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, "the copy is incomplete"));
+            }
             if (command instanceof Command.SplitGroup split) {
                 tries.add(split.voters());
                 if (tries.size() == 1) {
@@ -78,7 +89,7 @@ class SplitCoordinatorTest {
         SplitCoordinator splitting = new SplitCoordinator(new SplitCoordinator.Parts(
                 groups, placements, group -> group == 0 ? Optional.of(parent.at("a0")) : Optional.empty(), time));
         splitting.start();
-        time.pass(10_000);
+        time.pass(20_000);
         splitting.close();
         return pool.catalogue().placement().layout();
     }
@@ -86,6 +97,22 @@ class SplitCoordinatorTest {
     @Test
     void shouldFinishASplitThatOtherMembersBootstrapped() {
         assertThat(split()).isEqualTo(pool.layout());
+    }
+
+    @Test
+    void shouldPrepareASplitUntilTheCopyIsComplete() {
+        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since()));
+
+        assertThat(split()).isEqualTo(pool.layout());
+        assertThat(preparations).isGreaterThanOrEqualTo(STEPS);
+    }
+
+    @Test
+    void shouldNotPrepareASplitWhileOlderMembersRemain() {
+        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since() - 1));
+
+        assertThat(split()).isEqualTo(pool.layout());
+        assertThat(preparations).isZero();
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
+import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
@@ -18,14 +19,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
- * Measures how long a split blocks a group's state machine after three kinds of writes: client writes, which are kept
- * for deduplication; node writes, which are kept for a shorter time; and writes to a table with local secondary
- * indexes, each with its own partition key. Arguments: {@code <writes,writes,…>}, by default {@code 200000,1000000}.
+ * Measures how long a split, with and without preparation, blocks a group's state machine after three kinds of writes:
+ * client writes, which are kept for deduplication; node writes, which are kept for a shorter time; and writes to a
+ * table with local secondary indexes, each with its own partition key. Arguments: {@code <writes,writes,…>}, by default
+ * {@code 200000,1000000}.
  */
 public final class GroupSplitterBenchmark {
     private static final IndexedTable INDEXED = new IndexedTable(3, 1 << 20);
@@ -39,15 +42,16 @@ public final class GroupSplitterBenchmark {
     private GroupSplitterBenchmark() {}
 
     public static void main(String[] args) throws IOException {
-        System.out.println("writer | writes | milliseconds");
+        System.out.println("writer | writes | preparing steps | mean step ms | split ms");
         for (String writes : (args.length > 0 ? args[0] : "200000,1000000").split(",")) {
             for (Writer writer : Writer.values()) {
-                measure(writer, Integer.parseInt(writes));
+                measure(writer, Integer.parseInt(writes), false);
+                measure(writer, Integer.parseInt(writes), true);
             }
         }
     }
 
-    private static void measure(Writer writer, int writes) throws IOException {
+    private static void measure(Writer writer, int writes, boolean isPrepared) throws IOException {
         Path directory = Files.createTempDirectory("division");
         try (RocksStore store = RocksStore.open(directory, StoreLimits.ONE_GIBIBYTE_POD)) {
             GroupStateMachine machine = new GroupStateMachine(new Shard(0, 0, 0xFFFF), store);
@@ -64,10 +68,18 @@ public final class GroupSplitterBenchmark {
                 }
             }
             store.flush();
-            Entry split = entry(writes + 1, null, new Command.SplitGroup(1, 0x8000, List.of("a", "b", "c")));
+            LongSummaryStatistics steps = new LongSummaryStatistics();
+            Reply reply = null;
+            while (isPrepared && !(reply instanceof Reply.Done)) {
+                long begin = System.nanoTime();
+                reply = new Machines(machine).apply(new Command.PrepareSplit(1, 0x8000));
+                steps.accept(System.nanoTime() - begin);
+            }
             long begin = System.nanoTime();
-            machine.apply(List.of(split));
-            System.out.printf("%s | %d | %d%n", writer, writes, (System.nanoTime() - begin) / 1_000_000);
+            new Machines(machine).apply(new Command.SplitGroup(1, 0x8000, List.of("a", "b", "c")));
+            System.out.printf(
+                    "%s | %d | %d | %.1f | %.1f%n",
+                    writer, writes, steps.getCount(), steps.getAverage() / 1e6, (System.nanoTime() - begin) / 1e6);
         }
         DirectoryTrees.delete(directory);
     }

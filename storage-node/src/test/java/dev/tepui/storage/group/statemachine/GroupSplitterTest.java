@@ -44,6 +44,7 @@ class GroupSplitterTest {
     private static final int FIRST_HASH = 0x8000;
     private static final List<String> VOTERS = List.of("a", "b", "c");
     private static final Command SPLIT = new Command.SplitGroup(1, FIRST_HASH, VOTERS);
+    private static final Command PREPARE = new Command.PrepareSplit(1, FIRST_HASH);
     private static final GroupLayout LAYOUT = GroupLayout.of(1);
     private static final ItemKey LOWER = Machines.key(TABLE, FIRST_HASH - 1, 1);
     private static final ItemKey UPPER = Machines.key(TABLE, FIRST_HASH, 1);
@@ -139,6 +140,48 @@ class GroupSplitterTest {
         Request again = new Request(new UUID(1, 3), 5, 0, new Attempt(attempt.request(), 1), request.command());
         assertThat(child.apply(again)).isEqualTo(written);
         assertThat(get(child, UPPER)).isEqualTo(new ReadReply.ItemIs(Machines.item(4)));
+    }
+
+    @Test
+    void shouldPrepareInStepsAndIncludeLaterRequests() {
+        for (int i = 0; i < 2_000; i++) {
+            parent.apply(Machines.put(LOWER, Machines.item(1)));
+        }
+        assertThat(parent.apply(PREPARE)).isInstanceOf(Reply.Rejected.class);
+        assertThat(parent.apply(PREPARE)).isEqualTo(new Reply.Done());
+        Request late = new Request(new UUID(0, 1), 2, 0, Machines.put(UPPER, Machines.item(9), true));
+        Reply written = parent.apply(late);
+
+        parent.apply(SPLIT);
+
+        assertThat(written).isEqualTo(Machines.replaced(2, 9));
+        assertThat(child().apply(late)).isEqualTo(written);
+    }
+
+    @Test
+    void shouldNotChangeTheChildAfterTheSplit(@TempDir Path snapshot) {
+        MemoryStore other = new MemoryStore();
+        Machines behind = new Machines(open(other, 0));
+        behind.apply(PREPARE);
+        parent.apply(PREPARE);
+        parent.apply(SPLIT);
+        parent.machine.exportTo(snapshot);
+        behind.machine.importFrom(snapshot);
+        Map<Bytes, Bytes> inherited = requestsOfChild(store);
+
+        for (Machines replica : List.of(parent, new Machines(behind.machine))) {
+            replica.apply(Machines.put(LOWER, Machines.item(3)));
+            assertThat(replica.apply(PREPARE)).isEqualTo(new Reply.Done());
+        }
+
+        assertThat(requestsOfChild(store)).hasSize(2).isEqualTo(inherited);
+        assertThat(requestsOfChild(other)).isEmpty();
+    }
+
+    private static Map<Bytes, Bytes> requestsOfChild(MemoryStore store) {
+        Map<Bytes, Bytes> requests = content(store, Family.REQUESTS);
+        requests.keySet().removeIf(key -> key.compareTo(new Bytes(StoreLayout.groupFrom(1))) < 0);
+        return requests;
     }
 
     @Test

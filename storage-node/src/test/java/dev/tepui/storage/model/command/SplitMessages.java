@@ -29,6 +29,7 @@ final class SplitMessages {
                 new ReadReply.InventoryIs(
                         List.of(7, 300), List.of(4), List.of(new GroupLayout.Split(0, 3, 9, 300, 1))));
         all.put("request-begin-split", request(new Command.BeginSplit(2, 0xF000)));
+        all.put("request-prepare-split", request(new Command.PrepareSplit(12, 0xF000)));
         all.put("request-split-group", request(new Command.SplitGroup(12, 0xF000, voters)));
         all.put(
                 "request-finish-split",

@@ -154,10 +154,8 @@ public record HashOwnership(Shard shard, int lastEver, long waitsUntilMillis, Li
                 : Position.endOf(origins.getFirst().index());
     }
 
-    public boolean canBeSplit(Command.SplitGroup split) {
-        return split.child() > shard.group()
-                && split.firstHash() > shard.firstHash()
-                && split.firstHash() <= shard.lastHash();
+    public boolean canBeSplit(int child, int firstHash) {
+        return child > shard.group() && firstHash > shard.firstHash() && firstHash <= shard.lastHash();
     }
 
     /**
