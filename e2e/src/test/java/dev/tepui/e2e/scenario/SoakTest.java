@@ -72,6 +72,7 @@ class SoakTest {
         try (LocalCluster local =
                 LocalCluster.start(LocalClusterOptions.product(directory, ProjectFiles.find(), List.of()))) {
             cluster = new TestCluster(local);
+            skipUnlessPartitionsWork();
             cluster.apply(SECRET);
             cluster.patchPool(SETTINGS);
             await().atMost(PATIENCE)
@@ -83,6 +84,13 @@ class SoakTest {
         System.out.println(samples);
         findings.assertThat(samples.growing()).as("resources without a plateau").isEmpty();
         findings.assertAll();
+    }
+
+    /** A round would record the missing prerequisite as a finding, and the test would fail only at its end. */
+    private void skipUnlessPartitionsWork() {
+        try (Faults faults = new Faults(cluster)) {
+            faults.partition(LocalCluster.ZONES.getLast());
+        }
     }
 
     private void soak() throws IOException, InterruptedException {
