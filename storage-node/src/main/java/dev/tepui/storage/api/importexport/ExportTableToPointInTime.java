@@ -6,8 +6,10 @@ import dev.tepui.storage.archive.importexport.ExportFilter;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
+import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.StructureJson;
 import dev.tepui.storage.wire.shape.Structure;
@@ -100,7 +102,8 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
                     ApiError.Type.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
                     "Point in time recovery is not enabled for table '" + table.name() + "'");
         }
-        return RestorableTimes.latest(exchanges.backups().groups(), table, now).thenCompose(times -> {
+        Groups groups = exchanges.backups().groups();
+        return RestorableTimes.latest(groups, table, now).thenCompose(times -> {
             window.check(times);
             Archive archive = new Archive(
                     exchanges.backups().pool().get(),
@@ -109,7 +112,11 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
                     times.layout());
             Job.Export export = new Job.Export(
                     exchanges.tableArn(table.name()), archive, window.fromMillis(), window.toMillis(), request);
-            return exchanges.begin(call, export, archive.groups());
+            return exchanges
+                    .begin(call, export, archive.groups())
+                    .thenCompose(reply -> reply instanceof Reply.Moved
+                            ? groups.layoutAfter(times.layout()).thenCompose(next -> begin(call, catalogue, filter))
+                            : CompletableFuture.completedFuture(ImportExportJobs.begun(reply)));
         });
     }
 }

@@ -12,7 +12,6 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
@@ -110,8 +109,8 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
                 : request(job).structure("TableCreationParameters").string("TableName");
     }
 
-    /** Starts a job with the given number of parts. */
-    CompletionStage<Job> begin(Call call, Job.Work work, int parts) {
+    /** Starts a job with the given number of parts. An export gets {@link Reply.Moved} while a group is being split. */
+    CompletionStage<Reply> begin(Call call, Job.Work work, int parts) {
         String obstacle = backups.unavailableReason();
         if (obstacle != null) {
             throw ApiErrorMapper.of(new Reply.Rejected(Reply.Rejected.Kind.BACKUPS_UNAVAILABLE, obstacle));
@@ -120,17 +119,15 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
         String id = String.format("%014d-%08x", now, backups.random().getAsInt());
         Job job = new Job(
                 id, work, parts, Collections.emptySortedSet(), Job.Status.RUNNING, now, 0, Job.Counts.NONE, null);
-        return backups.groups()
-                .write(Replica.CATALOGUE, new Command.BeginJob(job, null), call.attempt("begin"))
-                .thenApply(reply -> {
-                    if (reply instanceof Reply.JobIs(var begun)) {
-                        return begun;
-                    }
-                    if (reply instanceof Reply.Moved) {
-                        throw new Groups.UnavailableException("a group is being split");
-                    }
-                    throw ApiErrorMapper.of(reply);
-                });
+        return backups.groups().write(Replica.CATALOGUE, new Command.BeginJob(job, null), call.attempt("begin"));
+    }
+
+    /** Returns the job that {@link #begin} has started, or throws the client's error. */
+    static Job begun(Reply reply) {
+        if (reply instanceof Reply.JobIs(var job)) {
+            return job;
+        }
+        throw ApiErrorMapper.of(reply);
     }
 
     /** The job's status as DynamoDB names it. */

@@ -34,8 +34,9 @@ record ImportTable(ImportExportJobs exchanges, ImportDescription description, Ta
                         throw ApiError.resourceInUse("Table already exists: " + name);
                     }
                     Job.Import files = new Job.Import(0, StructureJson.text(request));
-                    return exchanges.begin(
-                            call, files, exchanges.backups().groups().count());
+                    return exchanges
+                            .begin(call, files, exchanges.backups().groups().count())
+                            .thenApply(ImportExportJobs::begun);
                 })
                 .thenApply(job -> out -> description.write(out, job, null));
     }

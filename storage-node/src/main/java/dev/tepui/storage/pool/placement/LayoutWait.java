@@ -26,6 +26,6 @@ final class LayoutWait extends RoutedCall<GroupLayout> {
 
     @Override
     RuntimeException aborted(boolean uncertain, String reason) {
-        return new Groups.UnavailableException("a group has been split, and the new group is not known yet: " + reason);
+        return new Groups.UnavailableException("a group is being split: " + reason);
     }
 }
