@@ -39,6 +39,12 @@ public final class SplitCoordinator implements Worker {
     /** The retry delay. It is short because clients wait while a group is being split. */
     private static final long PAUSE_MILLIS = 20;
 
+    /**
+     * After this time, the split entry copies the rest. Requests that start backups and restores wait for a planned
+     * split, and fail after ten seconds.
+     */
+    private static final long PREPARATION_MILLIS = 5_000;
+
     /** Maximum attempts per round. The next round starts over, because the leader may have changed. */
     private static final int TRIES = 250;
 
@@ -84,7 +90,7 @@ public final class SplitCoordinator implements Worker {
         PlannedSplit planned = placement.planned();
         if (planned != null) {
             return leader(planned.group())
-                    .map(leader -> prepareAndSplit(leader, planned, placement.plannedChild(), 0))
+                    .map(leader -> performSplit(leader, planned, placement.plannedChild()))
                     .orElseGet(SplitCoordinator::nothing);
         }
         if (!parts.placements().supports(PoolFeature.SPLITS)) {
@@ -122,31 +128,25 @@ public final class SplitCoordinator implements Worker {
                 });
     }
 
-    /** The pause between the steps leaves most of the group's time to its clients. */
-    private CompletionStage<Void> prepareAndSplit(Replica leader, PlannedSplit planned, int child, int tries) {
-        if (!parts.placements().supports(PoolFeature.PREPARED_SPLITS)) {
-            return performSplit(leader, planned, child);
-        }
-        return parts.groups()
-                .write(planned.group(), new Command.PrepareSplit(child, planned.firstHash()))
-                .thenCompose(reply -> {
-                    if (reply instanceof Reply.Done) {
-                        return performSplit(leader, planned, child);
-                    }
-                    if (closed || tries >= TRIES || !leader.isLeader()) {
-                        return nothing();
-                    }
-                    return parts.scheduler()
-                            .after(PAUSE_MILLIS)
-                            .thenCompose(over -> prepareAndSplit(leader, planned, child, tries + 1));
-                });
-    }
-
     private CompletionStage<Void> performSplit(Replica leader, PlannedSplit planned, int child) {
-        return split(leader, planned, child, 0).thenCompose(at -> {
+        CompletionStage<Void> prepared = parts.placements().supports(PoolFeature.PREPARED_SPLITS)
+                ? prepare(planned, child, parts.scheduler().nowMillis() + PREPARATION_MILLIS)
+                : nothing();
+        return prepared.thenCompose(done -> split(leader, planned, child, 0)).thenCompose(at -> {
             Split split = new Split(planned.group(), child, planned.firstHash(), at.index(), at.atMillis());
             return awaitNewGroup(child, 0).thenCompose(responses -> finish(split));
         });
+    }
+
+    /** Sends one step at a time, so that a client's write waits for at most one. */
+    private CompletionStage<Void> prepare(PlannedSplit planned, int child, long endMillis) {
+        return parts.groups()
+                .write(planned.group(), new Command.PrepareSplit(child, planned.firstHash()))
+                .thenCompose(reply -> reply instanceof Reply.Done
+                                || closed
+                                || parts.scheduler().nowMillis() >= endMillis
+                        ? nothing()
+                        : parts.scheduler().after(1).thenCompose(over -> prepare(planned, child, endMillis)));
     }
 
     /**

@@ -18,8 +18,11 @@ import java.util.Queue;
  * at different positions. All have the same records after {@link #finish}. Belongs to the parent's applying thread.
  */
 final class SplitCopy {
-    /** About a thousand records, which take a few milliseconds. */
-    private static final int STEP_BYTES = 64 << 10;
+    /** The work of a step, which takes a few milliseconds at most. */
+    private static final int STEP_BYTES = 512 << 10;
+
+    /** Added to the size of each record, because small records cost more per byte. */
+    private static final int RECORD_OVERHEAD_BYTES = 256;
 
     private static final List<Family> FAMILIES = List.of(Family.REQUESTS, Family.TRANSACTIONS, Family.STATISTICS);
 
@@ -83,7 +86,7 @@ final class SplitCopy {
         }
     }
 
-    /** Returns the number of bytes that it has read. */
+    /** Returns how much of the budget it has used. */
     private int copy(Family family, int budget, WriteBatch copies) {
         int bytes = 0;
         try (Cursor cursor = store.scan(family, position, StoreLayout.groupTo(parent), true)) {
@@ -93,7 +96,7 @@ final class SplitCopy {
                     return bytes;
                 }
                 byte[] value = cursor.value();
-                bytes += position.length + value.length;
+                bytes += RECORD_OVERHEAD_BYTES + position.length + value.length;
                 if (isInherited(family, position)) {
                     copies.put(family, ofChild(position), value);
                 }

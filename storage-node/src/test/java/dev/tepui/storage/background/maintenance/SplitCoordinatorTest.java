@@ -29,9 +29,6 @@ import org.junit.jupiter.api.Test;
 class SplitCoordinatorTest {
     private static final MemberList MEMBERS = MemberList.parse("a/a0,b/b0,c/c0", 8010);
 
-    /** More than the coordinator sends in one round. */
-    private static final int STEPS = 300;
-
     private final VirtualTime time = new VirtualTime();
     private final MachineGroups pool = new MachineGroups(1);
     private final Placements placements = new Placements(Placement.initial(MEMBERS, 1));
@@ -40,6 +37,9 @@ class SplitCoordinatorTest {
 
     /** The voters named in each split attempt. The first attempt arrives while a transaction is in flight. */
     private final List<List<String>> tries = new ArrayList<>();
+
+    /** The number of PrepareSplit entries that complete the copy. */
+    private int steps = 300;
 
     private int preparations;
 
@@ -56,7 +56,7 @@ class SplitCoordinatorTest {
 
         @Override
         public CompletionStage<Reply> write(int group, Command command) {
-            if (command instanceof Command.PrepareSplit && ++preparations < STEPS) {
+            if (command instanceof Command.PrepareSplit && ++preparations < steps) {
                 assertThat(tries).isEmpty();
                 return CompletableFuture.completedFuture(
                         new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, "the copy is incomplete"));
@@ -104,7 +104,15 @@ class SplitCoordinatorTest {
         pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since()));
 
         assertThat(split()).isEqualTo(pool.layout());
-        assertThat(preparations).isGreaterThanOrEqualTo(STEPS);
+        assertThat(preparations).isGreaterThanOrEqualTo(steps);
+    }
+
+    @Test
+    void shouldSplitEvenIfTheCopyNeverCatchesUp() {
+        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since()));
+        steps = Integer.MAX_VALUE;
+
+        assertThat(split()).isEqualTo(pool.layout());
     }
 
     @Test

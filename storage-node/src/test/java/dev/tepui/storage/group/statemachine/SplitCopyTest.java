@@ -74,7 +74,7 @@ class SplitCopyTest {
                         key,
                         new BinaryWriter(8)
                                 .putLong(RANDOM.nextLong())
-                                .putRaw(new byte[1_000])
+                                .putRaw(new byte[8_000])
                                 .toByteArray());
             } else if (choice < 59) {
                 batch.delete(family, key);
