@@ -41,14 +41,12 @@ final class GroupSplitter {
      * @param position the position of the split entry
      */
     static void perform(Store store, HashOwnership parent, Split split, Position position, PendingBootstrap bootstrap) {
-        try (Store.Snapshot before = store.snapshot()) {
-            GroupSplitter splitter = new GroupSplitter(before, parent, split);
-            splitter.copyChangeLog();
-            splitter.splitStatistics();
-            splitter.splitExpiries();
-            splitter.finish(position, bootstrap);
-            store.write(splitter.writes);
-        }
+        GroupSplitter splitter = new GroupSplitter(store, parent, split);
+        splitter.copyChangeLog();
+        splitter.splitStatistics();
+        splitter.splitExpiries();
+        splitter.finish(position, bootstrap);
+        store.write(splitter.writes);
     }
 
     private void finish(Position position, PendingBootstrap bootstrap) {

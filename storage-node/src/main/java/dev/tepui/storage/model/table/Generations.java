@@ -76,7 +76,6 @@ public final class Generations {
         Table defined = withoutNewIndexes(staged, current.definition(), nowMillis);
         Generation generation = staged.generation();
         return TableBuilder.builder(defined)
-                .definition(current.definition())
                 .status(Table.Status.ACTIVE)
                 .resource(current.resource())
                 .createdAtMillis(current.createdAtMillis())

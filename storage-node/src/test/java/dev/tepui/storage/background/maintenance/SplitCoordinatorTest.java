@@ -42,6 +42,7 @@ class SplitCoordinatorTest {
     private int steps = 300;
 
     private int preparations;
+    private long patienceMillis = 10_000;
 
     private final Groups groups = new Groups() {
         @Override
@@ -89,7 +90,7 @@ class SplitCoordinatorTest {
         SplitCoordinator splitting = new SplitCoordinator(new SplitCoordinator.Parts(
                 groups, placements, group -> group == 0 ? Optional.of(parent.at("a0")) : Optional.empty(), time));
         splitting.start();
-        time.pass(20_000);
+        time.pass(patienceMillis);
         splitting.close();
         return pool.catalogue().placement().layout();
     }
@@ -111,6 +112,7 @@ class SplitCoordinatorTest {
     void shouldSplitEvenIfTheCopyNeverCatchesUp() {
         pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since()));
         steps = Integer.MAX_VALUE;
+        patienceMillis += 5_000;
 
         assertThat(split()).isEqualTo(pool.layout());
     }
