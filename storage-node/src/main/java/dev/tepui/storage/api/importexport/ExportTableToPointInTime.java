@@ -31,13 +31,15 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
         check(request);
         ExportFilter filter =
                 ExportFilterRules.parse(request, exchanges.backups().poolVersion());
+        Groups groups = exchanges.backups().groups();
         return exchanges
                 .tables()
                 .latest()
                 .thenCompose(catalogue -> {
                     Job repeated = exchanges.findByClientToken(catalogue, request, "export");
                     return repeated == null
-                            ? begin(call, catalogue, filter)
+                            ? groups.repeatAfterSplits(() -> begin(call, catalogue, filter))
+                                    .thenApply(ImportExportJobs::begun)
                             : CompletableFuture.completedFuture(repeated);
                 })
                 .thenApply(job -> out -> description.write(out, job));
@@ -85,7 +87,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
         }
     }
 
-    private CompletionStage<Job> begin(Call call, Catalogue catalogue, ExportFilter filter) {
+    private CompletionStage<Reply> begin(Call call, Catalogue catalogue, ExportFilter filter) {
         String arn = call.request().string("TableArn");
         Table table = catalogue.get(TableArn.nameIn(arn));
         if (table == null || table.status() == Table.Status.CREATING || table.status() == Table.Status.LOADING) {
@@ -102,8 +104,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
                     ApiError.Type.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
                     "Point in time recovery is not enabled for table '" + table.name() + "'");
         }
-        Groups groups = exchanges.backups().groups();
-        return RestorableTimes.latest(groups, table, now).thenCompose(times -> {
+        return RestorableTimes.latest(exchanges.backups().groups(), table, now).thenCompose(times -> {
             window.check(times);
             Archive archive = new Archive(
                     exchanges.backups().pool().get(),
@@ -112,11 +113,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
                     times.layout());
             Job.Export export = new Job.Export(
                     exchanges.tableArn(table.name()), archive, window.fromMillis(), window.toMillis(), request);
-            return exchanges
-                    .begin(call, export, archive.groups())
-                    .thenCompose(reply -> reply instanceof Reply.Moved
-                            ? groups.layoutAfter(times.layout()).thenCompose(next -> begin(call, catalogue, filter))
-                            : CompletableFuture.completedFuture(ImportExportJobs.begun(reply)));
+            return exchanges.begin(call, export, archive.groups());
         });
     }
 }

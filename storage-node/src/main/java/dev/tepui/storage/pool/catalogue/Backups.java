@@ -5,7 +5,6 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
@@ -50,6 +49,10 @@ public record Backups(
      * @param attemptOrNull null if retries cannot be recognised
      */
     public CompletionStage<Reply> begin(Table table, String name, String resourceOrNull, Attempt attemptOrNull) {
+        return groups.repeatAfterSplits(() -> tryBegin(table, name, resourceOrNull, attemptOrNull));
+    }
+
+    private CompletionStage<Reply> tryBegin(Table table, String name, String resourceOrNull, Attempt attemptOrNull) {
         String obstacle = unavailableReason();
         if (obstacle != null) {
             return CompletableFuture.completedFuture(
@@ -58,16 +61,11 @@ public record Backups(
         long now = epochMillis.getAsLong();
         // IDs sort by time. A suffix of eight zeros is reserved for the pool's own backups.
         String id = String.format("%014d-%08x", now, Math.max(1, random.getAsInt() & Integer.MAX_VALUE));
-        GroupLayout layout = groups.layout();
-        Archive archive = new Archive(pool.get(), table.id(), "backup-" + id, layout);
+        Archive archive = new Archive(pool.get(), table.id(), "backup-" + id, groups.layout());
         return groups.write(
-                        Replica.CATALOGUE,
-                        new Command.BeginBackup(id, name, table.name(), archive, resourceOrNull, now),
-                        attemptOrNull)
-                .thenCompose(reply -> reply instanceof Reply.Moved
-                        ? groups.layoutAfter(layout)
-                                .thenCompose(next -> begin(table, name, resourceOrNull, attemptOrNull))
-                        : CompletableFuture.completedFuture(reply));
+                Replica.CATALOGUE,
+                new Command.BeginBackup(id, name, table.name(), archive, resourceOrNull, now),
+                attemptOrNull);
     }
 
     /** Deletes a backup. Completes with {@code Reply.BackupIs} of its last state, or with {@code Reply.Rejected}. */

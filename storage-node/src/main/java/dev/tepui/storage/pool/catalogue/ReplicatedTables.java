@@ -8,7 +8,6 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.migration.MigrationChange;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
@@ -220,24 +219,19 @@ public final class ReplicatedTables implements Tables {
         if (source == null) {
             return declare(definition, sinks, resource, id);
         }
-        return latest().thenCompose(catalogue -> {
+        return groups.repeatAfterSplits(() -> latest().thenCompose(catalogue -> {
             if (catalogue.get(definition.name()) != null) {
                 return declare(definition, sinks, resource, id);
             }
             Command.DeclareTable declaration = declaration(definition, sinks, resource, id);
             RestoreSources sources = new RestoreSources(groups, identity, definition, false);
-            GroupLayout layout = groups.layout();
             return sources.begin(source, catalogue, id, job -> {
-                        Reply rejection = resource == null ? null : sources.recentFailure(source, job, catalogue);
-                        return rejection == null
-                                ? write(new Command.BeginJob(job, declaration))
-                                : CompletableFuture.completedFuture(rejection);
-                    })
-                    .thenCompose(reply -> reply instanceof Reply.Moved
-                            ? groups.layoutAfter(layout)
-                                    .thenCompose(next -> declare(definition, sinks, resource, source))
-                            : CompletableFuture.completedFuture(reply));
-        });
+                Reply rejection = resource == null ? null : sources.recentFailure(source, job, catalogue);
+                return rejection == null
+                        ? write(new Command.BeginJob(job, declaration))
+                        : CompletableFuture.completedFuture(rejection);
+            });
+        }));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.tepui.storage.pool.admission.Rejection;
 import dev.tepui.storage.task.OperationalException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Reads from and writes to the pool's replication groups, from any node. Methods never block and never throw; stages
@@ -35,6 +36,15 @@ public interface Groups {
      */
     default CompletionStage<GroupLayout> layoutAfter(GroupLayout seen) {
         return CompletableFuture.failedFuture(new UnavailableException("these groups do not support splits"));
+    }
+
+    /** Repeats a write that depends on the layout, after each split for which it gets {@link Reply.Moved}. */
+    default CompletionStage<Reply> repeatAfterSplits(Supplier<CompletionStage<Reply>> write) {
+        GroupLayout seen = layout();
+        return write.get()
+                .thenCompose(reply -> reply instanceof Reply.Moved
+                        ? layoutAfter(seen).thenCompose(next -> repeatAfterSplits(write))
+                        : CompletableFuture.completedFuture(reply));
     }
 
     /** Returns a log index that some replica of the group has applied; 0 if none is known. Never decreases. */
