@@ -74,7 +74,8 @@ class RealLoadFollowingTest {
             ledger.awaitMore(1_000);
             ledger.stop();
             try (Counters counters = new Counters(client, "orders", Duration.ofSeconds(1))) {
-                varyLoad(new Phases(counters::latencies));
+                raiseLoad(new Phases(counters::latencies));
+                awaitScaleIn(new Phases(counters::latencies));
                 counters.stop();
                 ItemWitness items = new ItemWitness(client, "orders", counters);
                 items.poll();
@@ -92,7 +93,7 @@ class RealLoadFollowingTest {
     }
 
     /** The counters alone are the low load. */
-    private void varyLoad(Phases phases) {
+    private void raiseLoad(Phases phases) {
         startLoad();
         double oneCell = rateAfterWarmUp();
         stopLoad(phases);
@@ -111,7 +112,10 @@ class RealLoadFollowingTest {
         phases.end("the pool grows");
         rate();
         phases.end(CELLS_MAX + " cells at the full load");
+        System.out.println(phases);
+    }
 
+    private void awaitScaleIn(Phases phases) {
         stopLoad(phases);
         cluster.run("kubectl patch" + pool + " --type=merge -p '" + WHOLE_CORE + "'");
         awaitThat("the members have restarted", this::isSettled);
