@@ -57,7 +57,7 @@ class ImageFileTest {
                 .startsWith("/opt/java/bin/java", "@/app/jvm.options")
                 .endsWith("dev.tepui.cli.serve.ImageMain");
         assertThat(texts(config.path("Env")))
-                .contains("MALLOC_ARENA_MAX=2", "GLIBC_TUNABLES=glibc.malloc.hugetlb=1", "_JAVA_SR_SIGNUM=16");
+                .contains("MALLOC_ARENA_MAX=1", "GLIBC_TUNABLES=glibc.malloc.hugetlb=1", "_JAVA_SR_SIGNUM=16");
         assertThat(names(config.path("ExposedPorts"))).containsExactlyInAnyOrder("8000/tcp", "8010/tcp", "8020/tcp");
     }
 

@@ -182,7 +182,7 @@ public final class RaftGroupsBenchmark {
                     Integer.toString(number),
                     directory.resolve("member-" + number).toString(),
                     String.join(",", addresses));
-            builder.environment().put("MALLOC_ARENA_MAX", "2");
+            builder.environment().put("MALLOC_ARENA_MAX", "1");
             process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
             out = new PrintWriter(process.getOutputStream(), true);
             in = new BufferedReader(new InputStreamReader(process.getInputStream()));
