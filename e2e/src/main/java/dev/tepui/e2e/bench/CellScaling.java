@@ -1,11 +1,9 @@
 package dev.tepui.e2e.bench;
 
-import dev.tepui.e2e.process.ChildProcess;
-import dev.tepui.e2e.process.CpuQuota;
+import dev.tepui.e2e.process.ControlGroups;
 import dev.tepui.e2e.process.ProcessUsage;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -16,7 +14,7 @@ import java.util.stream.IntStream;
  * CPU quota, so that the members and not the machine are the limit. Clients connect to all members, as behind a
  * Service.
  */
-final class CellScaling implements AutoCloseable {
+final class CellScaling {
     private static final int CELLS = 3;
     private static final int ZONES = 3;
 
@@ -31,27 +29,25 @@ final class CellScaling implements AutoCloseable {
     private final Size size;
     private final Dataset data;
     private final Dataset other;
-    private final List<CpuQuota> quotas = new ArrayList<>();
+    private final ControlGroups limits;
     private final MarkdownTable throughput = new MarkdownTable(
             "Request", "One cell, per s", "Three cells", "Rate ratio", "CPU µs, one cell", "Three", "CPU ratio");
     private final MarkdownTable skew =
             new MarkdownTable("load on three cells", "requests/s", "CPU of the busiest cell ÷ mean (≤ 1.3)");
 
-    private CellScaling(Size size) {
+    private CellScaling(Size size, ControlGroups limits) {
         this.size = size;
+        this.limits = limits;
         data = Dataset.customers(size.items().getFirst());
         other = data.named("other");
     }
 
     /** Returns the results as Markdown. */
     static String run(Targets targets, Size size) throws IOException {
-        if (!CpuQuota.isAvailable()) {
-            throw new IOException("this benchmark creates control groups, so it must run as root");
-        }
-        try (ManagedPool one = targets.cells(1);
-                ManagedPool three = targets.cells(CELLS);
-                CellScaling benchmark = new CellScaling(size)) {
-            return benchmark.compare(one.target(), three.target());
+        try (ControlGroups limits = ControlGroups.create();
+                ManagedPool one = targets.cells(1);
+                ManagedPool three = targets.cells(CELLS)) {
+            return new CellScaling(size, limits).compare(one.target(), three.target());
         }
     }
 
@@ -99,9 +95,7 @@ final class CellScaling implements AutoCloseable {
         for (Workload workload : workloads) {
             size.warmUp().warm(pool, pool.addresses(), workload.countingErrors(), connections(pool));
         }
-        for (ChildProcess member : pool.processes()) {
-            quotas.add(CpuQuota.limit(member, CORES));
-        }
+        pool.processes().forEach(member -> limits.limitCpu(member, CORES));
     }
 
     private int connections(Target pool) {
@@ -147,12 +141,5 @@ final class CellScaling implements AutoCloseable {
                         .mapToLong(Duration::toMillis)
                         .sum())
                 .toArray();
-    }
-
-    @Override
-    public void close() throws IOException {
-        for (CpuQuota quota : quotas) {
-            quota.close();
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.pool.StandalonePool;
+import dev.tepui.e2e.process.ControlGroups;
 import dev.tepui.e2e.process.ProcessUsage;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,11 +10,12 @@ import java.util.Map;
 import java.util.function.LongFunction;
 
 /**
- * Benchmarks the operations whose time grows with the data, on a new pool for each size. The members have the default
- * memory of a pod, and no client runs beside the operations.
+ * Benchmarks the operations whose time grows with the data, on a new pool for each size. A control group limits each
+ * member to the default memory of a pod, and no client runs beside the operations.
  */
 final class DataSizeScaling {
     private static final int CONNECTIONS = 16;
+    private static final long POD_MEMORY_BYTES = 1L << 30;
     private static final Duration PATIENCE = Duration.ofHours(2);
     private static final IdleThreshold SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), PATIENCE);
 
@@ -30,8 +32,10 @@ final class DataSizeScaling {
     /** Returns the results as Markdown. */
     String run(Targets targets, Size size) throws IOException {
         for (long items : size.items()) {
-            try (ManagedPool started = targets.managedPool("data-" + items, SETTINGS)) {
+            try (ControlGroups limits = ControlGroups.create();
+                    ManagedPool started = targets.managedPool("data-" + items, SETTINGS)) {
                 pool = started;
+                restartWithin(limits);
                 table = new RandomItems("large", items);
                 measureAll();
                 // The next size needs the space.
@@ -41,6 +45,13 @@ final class DataSizeScaling {
             }
         }
         return results.toString();
+    }
+
+    private void restartWithin(ControlGroups limits) {
+        pool.members().onStart(member -> limits.limitMemory(member, POD_MEMORY_BYTES));
+        for (int member = 0; member < pool.members().addresses().size(); member++) {
+            awaitReady(member);
+        }
     }
 
     private void measureAll() throws IOException {

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -55,6 +56,7 @@ public final class StandalonePool implements AutoCloseable {
     private final Subnet subnet;
     private final List<Member> members = new ArrayList<>();
     private final List<ChildProcess> processes = new ArrayList<>();
+    private Consumer<ChildProcess> onStart = process -> {};
     private Duration startUp;
 
     private StandalonePool(Path directory, int size, Function<List<String>, Map<String, String>> settings) {
@@ -141,7 +143,14 @@ public final class StandalonePool implements AutoCloseable {
         environment.put("TEPUI_PORT_LAMBDA", Integer.toString(LAMBDA_PORT));
         environment.put("TEPUI_CREDENTIALS_FILE", credentialsFile().toString());
         environment.putAll(settings.apply(members.stream().map(Member::address).toList()));
-        return ChildProcess.startJava(arguments, environment, directory, log(member));
+        ChildProcess process = ChildProcess.startJava(arguments, environment, directory, log(member));
+        onStart.accept(process);
+        return process;
+    }
+
+    /** Sets an action for each member process that starts from now on. */
+    public void onStart(Consumer<ChildProcess> action) {
+        onStart = action;
     }
 
     private Path log(Member member) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.SystemTest;
-import dev.tepui.e2e.process.CpuQuota;
+import dev.tepui.e2e.process.ControlGroups;
 import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
@@ -89,7 +89,7 @@ class BenchmarkSmokeTest {
     @Slow
     @Test
     void shouldCompareThreeCellsWithOne() throws IOException {
-        assumeTrue(CpuQuota.isAvailable(), "control groups need root");
+        assumeTrue(ControlGroups.areAvailable(), "control groups need root");
         assertThat(report(Size.CELLS_SMOKE)).contains("| GetItem strong |", "| PutItem, Zipf-distributed keys |");
     }
 
@@ -102,6 +102,7 @@ class BenchmarkSmokeTest {
     @Slow
     @Test
     void shouldMeasureOperationsOnALargeTable() throws IOException {
+        assumeTrue(ControlGroups.areAvailable(), "control groups need root");
         assertThat(report(Size.DATA_SMOKE)).contains("| rebuild | 1,000 |", "| restore | 1,000 |");
     }
 
