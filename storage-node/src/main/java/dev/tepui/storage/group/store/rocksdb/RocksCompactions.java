@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.store.rocksdb;
 
-import dev.tepui.storage.background.delivery.Backlog;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.StoreException;
 import java.util.Collection;
