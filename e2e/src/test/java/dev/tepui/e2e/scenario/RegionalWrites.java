@@ -1,6 +1,7 @@
 package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.JoinedPools;
@@ -17,7 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.Get;
 import software.amazon.awssdk.services.dynamodb.model.Put;
+import software.amazon.awssdk.services.dynamodb.model.TransactGetItem;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /**
@@ -73,12 +76,14 @@ final class RegionalWrites implements AutoCloseable {
                 case 0 -> noted(List.of(own), NOTHING, () -> delete(client, own));
                 case 1 -> noted(List.of("shared-" + number), NOTHING, () -> delete(client, "shared-" + number));
                 case 2 -> noted(List.of(own), value, () -> put(client, own, value));
-                case 3 -> {
-                    List<String> pair = List.of(own + "-left", own + "-right");
-                    yield noted(pair, value, () -> putAll(client, pair, value));
-                }
+                case 3 -> noted(pair(), value, () -> putAll(client, pair(), value));
                 default -> noted(List.of("shared-" + number), value, () -> put(client, "shared-" + number, value));
             };
+        }
+
+        /** The keys that this writer writes in transactions. */
+        private List<String> pair() {
+            return List.of(region + "-" + number + "-left", region + "-" + number + "-right");
         }
 
         private boolean noted(List<String> keys, String value, Runnable write) {
@@ -160,12 +165,28 @@ final class RegionalWrites implements AutoCloseable {
                 .sum();
     }
 
-    /** Returns when the writers have stopped. */
+    /**
+     * Returns when the writers have stopped and their transactions are finished. A killed member's transactions are
+     * recovered after some seconds, and until then a Scan can show a part of one.
+     */
     void stop() throws InterruptedException {
         stopped = true;
         for (Thread thread : threads) {
             thread.join();
         }
+        writers.forEach(writer -> awaitUnlocked(writer.clients.getFirst(), writer.pair()));
+    }
+
+    private void awaitUnlocked(DynamoDbClient client, List<String> keys) {
+        List<TransactGetItem> gets = keys.stream()
+                .map(key -> Get.builder().tableName(table).key(key(key)).build())
+                .map(get -> TransactGetItem.builder().get(get).build())
+                .toList();
+        await("no transaction has locked " + keys)
+                .atMost(TwoRegions.PATIENCE)
+                .ignoreExceptionsInstanceOf(SdkException.class)
+                .until(() -> client.transactGetItems(request -> request.transactItems(gets))
+                        .hasResponses());
     }
 
     /**
@@ -187,10 +208,10 @@ final class RegionalWrites implements AutoCloseable {
                 .isIn(values));
         assertThat(possible.keySet()).containsAll(items.keySet());
         writers.stream()
-                .map(writer -> writer.region + "-" + writer.number)
-                .forEach(own -> assertThat(valueOf(items.get(own + "-left")))
-                        .as("items of the transactions of %s", own)
-                        .isEqualTo(valueOf(items.get(own + "-right"))));
+                .map(Writer::pair)
+                .forEach(pair -> assertThat(valueOf(items.get(pair.getFirst())))
+                        .as("items %s of a transaction", pair)
+                        .isEqualTo(valueOf(items.get(pair.getLast()))));
     }
 
     private static String valueOf(Map<String, AttributeValue> itemOrNull) {
