@@ -57,7 +57,7 @@ class ClockSkewProcessTest {
             pool.form();
             NodeProcess skewed = pool.nodes.get(1);
             await().atMost(PATIENCE).until(() -> skewed.metric("tepui_clock_ahead_seconds") > 24 * 3_600);
-            await().atMost(PATIENCE).until(() -> leadsADataGroup(skewed));
+            await().atMost(PATIENCE).until(skewed::leadsADataGroup);
             String stream = createTableWithItems(skewed);
 
             awaitTrimming(skewed);
@@ -69,12 +69,6 @@ class ClockSkewProcessTest {
                 assertThat(node.log()).doesNotContain("failed unexpectedly");
             }
         }
-    }
-
-    private static boolean leadsADataGroup(NodeProcess node) throws Exception {
-        return Pattern.compile("tepui_raft_role\\{group=\"\\d+\",role=\"LEADER\",} 1")
-                .matcher(node.admin("GET", "/metrics", "").body())
-                .find();
     }
 
     private static String createTableWithItems(NodeProcess node) throws Exception {

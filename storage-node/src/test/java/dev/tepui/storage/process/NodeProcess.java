@@ -197,6 +197,13 @@ public final class NodeProcess implements AutoCloseable {
         return line.find() ? Double.parseDouble(line.group(1)) : Double.NaN;
     }
 
+    /** Whether the node is the leader of a group other than the catalogue. */
+    boolean leadsADataGroup() throws IOException, InterruptedException {
+        return Pattern.compile("tepui_raft_role\\{group=\"\\d+\",role=\"LEADER\",} 1")
+                .matcher(admin("GET", "/metrics", "").body())
+                .find();
+    }
+
     /** Sends an API request. Returns the response body, with the HTTP status added as {@code "status"}. */
     JsonObject api(String operation, JsonObject body) throws IOException, InterruptedException {
         return call("DynamoDB_20120810." + operation, body);

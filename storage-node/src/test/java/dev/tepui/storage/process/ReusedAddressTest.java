@@ -66,6 +66,8 @@ class ReusedAddressTest {
             ask(unknownPeer, "PutItem", new JsonObject().put("Item", key(key)));
         }
 
+        // A leader serves reads from its own replica until its lease ends.
+        await().atMost(PATIENCE).until(() -> !member.leadsADataGroup());
         // Alone, the member has no quorum and forwards everything to the other address.
         List<CompletableFuture<JsonObject>> responses = KEYS.stream()
                 .flatMap(key -> List.of(
