@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tepui.e2e.kube.network.Subnet;
 import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.DirectoryTree;
+import dev.tepui.e2e.process.FaultyDisk;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,6 +57,7 @@ public final class StandalonePool implements AutoCloseable {
     private final Subnet subnet;
     private final List<Member> members = new ArrayList<>();
     private final List<ChildProcess> processes = new ArrayList<>();
+    private final Map<Member, FaultyDisk> disks = new HashMap<>();
     private Consumer<ChildProcess> onStart = process -> {};
     private Duration startUp;
 
@@ -99,12 +101,7 @@ public final class StandalonePool implements AutoCloseable {
             int size,
             List<String> jvmOptions,
             Function<List<String>, Map<String, String>> settings) {
-        try {
-            Files.createDirectories(directory.resolve("objects"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        StandalonePool pool = new StandalonePool(directory, size, settings);
+        StandalonePool pool = prepare(directory, size, settings);
         try {
             pool.start(project, jvmOptions);
             return pool;
@@ -114,7 +111,30 @@ public final class StandalonePool implements AutoCloseable {
         }
     }
 
-    private void start(ProjectFiles project, List<String> jvmOptions) {
+    /** Returns a pool whose members have not started, so that the caller can set up their disks first. */
+    public static StandalonePool prepare(
+            Path directory, int size, Function<List<String>, Map<String, String>> settings) {
+        try {
+            Files.createDirectories(directory.resolve("objects"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new StandalonePool(directory, size, settings);
+    }
+
+    /** Gives a member a disk with injectable faults, from its next start on. */
+    public FaultyDisk attachFaultyDisk(int index) {
+        return disks.computeIfAbsent(
+                members.get(index), member -> FaultyDisk.create(directory.resolve(member.name() + ".disk")));
+    }
+
+    /** The data directory of a member. */
+    public Path dataDirectory(int index) {
+        return directory.resolve(members.get(index).name());
+    }
+
+    /** Starts the members of a {@link #prepare prepared} pool, and waits until it is ready at its newest version. */
+    public void start(ProjectFiles project, List<String> jvmOptions) {
         long started = System.nanoTime();
         for (Member member : members) {
             processes.add(start(member, project, jvmOptions));
@@ -143,6 +163,9 @@ public final class StandalonePool implements AutoCloseable {
         environment.put("TEPUI_PORT_LAMBDA", Integer.toString(LAMBDA_PORT));
         environment.put("TEPUI_CREDENTIALS_FILE", credentialsFile().toString());
         environment.putAll(settings.apply(members.stream().map(Member::address).toList()));
+        if (disks.containsKey(member)) {
+            environment.putAll(disks.get(member).environment());
+        }
         ChildProcess process = ChildProcess.startJava(arguments, environment, directory, log(member));
         onStart.accept(process);
         return process;
@@ -202,7 +225,7 @@ public final class StandalonePool implements AutoCloseable {
     /** Kills a member and deletes its data, as the loss of its volume would. */
     public void loseVolume(int index) throws IOException {
         kill(index);
-        DirectoryTree.delete(directory.resolve(members.get(index).name()));
+        DirectoryTree.delete(dataDirectory(index));
     }
 
     /** Whether a member responds to a GET of its admin API with status 200. */
@@ -365,6 +388,7 @@ public final class StandalonePool implements AutoCloseable {
 
     @Override
     public void close() {
+        disks.values().forEach(FaultyDisk::heal);
         processes.forEach(ChildProcess::terminate);
         processes.forEach(process -> process.stop(STOP_WITHIN));
         subnet.close();
