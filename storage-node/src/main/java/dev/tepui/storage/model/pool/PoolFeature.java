@@ -64,7 +64,9 @@ public enum PoolFeature {
     PREPARED_SPLITS(13),
 
     /** A migration has a quiet period, and groups mark the items written after the cutover. */
-    CUTOVER_TRACKING(13, "A migration can set quietPeriodSeconds");
+    CUTOVER_TRACKING(13, "A migration can set quietPeriodSeconds"),
+    /** Transactions and backfills limit the stored items that one log entry copies. */
+    BOUNDED_ENTRIES(14);
 
     private final int since;
     private final String promise;
