@@ -10,11 +10,13 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.storage.model.pool.RecoveryEpoch;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +61,8 @@ public record PoolView(
      * A member as its pod and its own metrics report it.
      *
      * @param leaders the number of groups that it leads, including the catalogue
-     * @param lagEntries the most Raft log entries that one of its replicas is behind the group's commit index
+     * @param lagEntries the most Raft log entries that one of its replicas is behind the group's commit index; null
+     *     while a replica is being rebuilt
      */
     public record Member(
             String name,
@@ -172,11 +175,22 @@ public record PoolView(
                 total.orElse(null));
     }
 
-    /** Compares with the other members, because a partitioned replica does not know what it lacks. */
+    /**
+     * Compares with the other members, because a partitioned replica does not know what it lacks. A replica that is
+     * empty, or that has missed a forced recovery, is rebuilt, and the difference of the indexes counts no entries.
+     */
     private static Optional<Long> lag(MemberMetrics metrics, Map<String, Long> committed) {
-        return metrics.by("group", "tepui_raft_applied_index").entrySet().stream()
-                .map(applied -> Math.max(0, committed.getOrDefault(applied.getKey(), 0L) - applied.getValue()))
-                .max(Long::compare);
+        List<Long> lags = new ArrayList<>();
+        for (Map.Entry<String, Long> replica :
+                metrics.by("group", "tepui_raft_applied_index").entrySet()) {
+            long applied = replica.getValue();
+            long target = Math.max(applied, committed.getOrDefault(replica.getKey(), 0L));
+            if (applied == 0 && target > 0 || RecoveryEpoch.of(applied) != RecoveryEpoch.of(target)) {
+                return Optional.empty();
+            }
+            lags.add(target - applied);
+        }
+        return lags.stream().max(Long::compare);
     }
 
     /** A member's own readiness is stricter than its pod's, which requires only eventually consistent reads. */

@@ -44,6 +44,16 @@ class ScreensTest {
                 new KubernetesSerialization().convertValue(view, JsonNode.class).toPrettyString() + "\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1099511637172, 0,", "1099511637172, 9000,", "5000, 0,", "1099511637172, 1099511637170, 2", "0, 0, 0"})
+    void shouldShowNoLagForAMemberThatIsBeingRebuilt(long committed, long applied, Long lag) {
+        PoolView view = view(
+                List.of(pod("a", RUNNING), pod("b", RUNNING)),
+                Map.of("default-a-0", metrics(1, committed, ""), "default-b-0", metrics(0, applied, "")));
+
+        assertThat(view.members()).extracting(PoolView.Member::lagEntries).containsExactly(0L, lag);
+    }
+
     @Test
     void shouldLimitItsVerdictToWhatItCouldRead() {
         PoolView view = PoolView.of(
