@@ -237,6 +237,10 @@ reasons:
       An election takes seconds. If the reason persists, bring back the unavailable members and check the condition
       `QuorumLost`.
     see: quorum-loss.md
+  MembersNotReady:
+    StoragePool: Ready=False|Unknown, Reconciling=True
+    action: Wait while the members catch up or load vector indexes. The message has each member's reason.
+    see: failures.md#first-steps
   ConfirmationRequired:
     StoragePool: QuorumLost=True
     action: >-

@@ -17,9 +17,9 @@ public final class LeadershipTransfers {
         this.leaderless = new Debouncer(clock);
     }
 
-    /** Whether groups of the pool have no leader, but had one very recently. */
+    /** Whether the pool has lacked a leader, or a ready member, only for as long as an election takes. */
     public boolean isInFlight(ObservedPool observed) {
-        boolean now = !observed.statuses().isEmpty() && !observed.hasAllLeaders();
+        boolean now = !observed.statuses().isEmpty() && !(observed.hasAllLeaders() && observed.hasReadyMember());
         return !leaderless.hasHeldFor(
                         DURATION_MAX, observed.pool().getMetadata().getUid(), now)
                 && now;

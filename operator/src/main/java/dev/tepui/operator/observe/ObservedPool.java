@@ -106,6 +106,12 @@ public record ObservedPool(
                 && ok.value().ready();
     }
 
+    /** Whether a member that holds replicas is ready. A member of a cell that is being added or removed holds none. */
+    public boolean hasReadyMember() {
+        return statuses().stream()
+                .anyMatch(node -> node.ready() && !node.groups().isEmpty());
+    }
+
     /** The hosts of the members that were polled and did not respond. */
     public List<String> unreachableHosts() {
         return silent(members);

@@ -161,21 +161,7 @@ public final class BackupStatusOf {
 
     /** Copies the last known values, which remain if the pool reports nothing. */
     private static BackupStatus copy(Backup backup) {
-        BackupStatus copy = new BackupStatus();
-        Optional.ofNullable(backup.getStatus()).ifPresent(status -> {
-            copy.setAckResourceMetadata(status.getAckResourceMetadata());
-            copy.setBackupCreationDateTime(status.getBackupCreationDateTime());
-            copy.setBackupDateTime(status.getBackupDateTime());
-            copy.setBackupExpiryDateTime(status.getBackupExpiryDateTime());
-            copy.setBackupSizeBytes(status.getBackupSizeBytes());
-            copy.setBackupStatus(status.getBackupStatus());
-            copy.setBackupType(status.getBackupType());
-            copy.setItemCount(status.getItemCount());
-            copy.setLastHandledReconcileAt(status.getLastHandledReconcileAt());
-            copy.setObservedGeneration(status.getObservedGeneration());
-            copy.setPool(status.getPool());
-        });
-        return copy;
+        return StatusCopy.of(backup.getStatus(), BackupStatus.class);
     }
 
     private static List<Condition> conditionsBefore(Backup backup) {

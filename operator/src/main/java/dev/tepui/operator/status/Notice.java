@@ -41,6 +41,7 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.POOL_UNREACHABLE,
                     ConditionReason.DEGRADED,
                     ConditionReason.GROUPS_WITHOUT_LEADER,
+                    ConditionReason.MEMBERS_NOT_READY,
                     ConditionReason.CONFIRMATION_REQUIRED,
                     ConditionReason.RECOVERY_CONFIRMED,
                     ConditionReason.RECOVERY_IMPOSSIBLE,

@@ -26,20 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Computes the status of a StoragePool from the observed state and the result of the plan. */
 public final class PoolStatusOf {
     private PoolStatusOf() {}
 
-    /**
-     * @param transferLeadership whether the leaderless groups had a leader very recently, in which case a ready pool
-     *     stays ready
-     */
+    /** @param transferLeadership whether an election may be in progress, in which case a ready pool stays ready */
     public static StoragePoolStatus compute(
             ObservedPool observed, PoolPlan plan, PoolOutcome outcome, boolean transferLeadership, Instant now) {
         StoragePool pool = observed.pool();
@@ -185,7 +178,7 @@ public final class PoolStatusOf {
         List<Fact> facts = new ArrayList<>();
         Fact found = ready(observed, plan);
         Fact ready = Optional.of(found)
-                .filter(fact -> transferLeadership && fact.reason() == ConditionReason.GROUPS_WITHOUT_LEADER)
+                .filter(fact -> transferLeadership && ServingFact.mayBeElection(fact))
                 .flatMap(fact -> Conditions.factOf(conditionsBefore(observed.pool()), ConditionType.READY))
                 .filter(before -> before.truth() == Fact.Truth.TRUE)
                 .orElse(found);
@@ -314,8 +307,8 @@ public final class PoolStatusOf {
                     ConditionType.READY, ConditionReason.PODS_IMPOSSIBLE, impossible(observed, plan.problems()));
         }
         return switch (plan.formation()) {
-            case BootstrapPlan.Waiting waiting -> starting(observed);
-            case BootstrapPlan.Restart restart -> starting(observed);
+            case BootstrapPlan.Waiting waiting -> ServingFact.starting(observed);
+            case BootstrapPlan.Restart restart -> ServingFact.starting(observed);
             case BootstrapPlan.Settle settle -> forming();
             case BootstrapPlan.Form form -> forming();
             case BootstrapPlan.DataLost lost ->
@@ -329,83 +322,13 @@ public final class PoolStatusOf {
             case BootstrapPlan.Mismatch mismatch ->
                 Fact.isFalse(ConditionType.READY, ConditionReason.IDENTITY_MISMATCH, mismatch.message());
             case BootstrapPlan.Formed formed ->
-                plan.recovery().isInProgress() ? QuorumLossStatusOf.notReady() : readyOnceFormed(observed, plan);
+                plan.recovery().isInProgress() ? QuorumLossStatusOf.notReady() : ServingFact.of(observed, plan);
         };
     }
 
     private static Fact forming() {
         return Fact.isFalse(
                 ConditionType.READY, ConditionReason.FORMING, "All members respond, and the pool is bootstrapping.");
-    }
-
-    private static Fact readyOnceFormed(ObservedPool observed, PoolPlan plan) {
-        // Any other member is starting or stopping. Empty if the pool does not report its members.
-        Set<String> known = plan.scaling().known();
-        if (observed.statuses().isEmpty()) {
-            return withoutResponses(observed);
-        }
-        int groups = observed.replicationGroups();
-        int led = observed.groupsWithLeader();
-        if (led < groups) {
-            return Fact.isFalse(
-                    ConditionType.READY,
-                    ConditionReason.GROUPS_WITHOUT_LEADER,
-                    sentences(led + " of " + groups + " replication groups have a leader.", observed.troubles()));
-        }
-        if (!observed.catalogueHasLeader()) {
-            return Fact.isFalse(
-                    ConditionType.READY,
-                    ConditionReason.GROUPS_WITHOUT_LEADER,
-                    sentences("The catalogue has no leader.", observed.troubles()));
-        }
-        SortedSet<String> absent = new TreeSet<>(observed.unreachableHosts());
-        observed.statuses().stream()
-                .filter(node -> !node.ready())
-                .map(NodeStatus::node)
-                .forEach(absent::add);
-        absent.removeIf(host -> !known.isEmpty() && known.stream().noneMatch(member -> matchesHost(host, member)));
-        return absent.isEmpty()
-                ? Fact.isTrue(ConditionType.READY, ConditionReason.SERVING, "All members are serving.")
-                : Fact.isTrue(
-                        ConditionType.READY,
-                        ConditionReason.DEGRADED,
-                        sentences(
-                                "The pool is serving without " + String.join(", ", absent) + ".",
-                                Stream.concat(observed.troubles().stream(), plan.repair().waiting().stream())
-                                        .toList()));
-    }
-
-    /** A member is reported by its host name or by its pod name, which is a prefix of the host name. */
-    private static boolean matchesHost(String name, String host) {
-        return host.equals(name) || host.startsWith(name + ".");
-    }
-
-    /**
-     * Ready pods that do not respond to the operator may still serve clients, so Ready is Unknown rather than False.
-     */
-    private static Fact withoutResponses(ObservedPool observed) {
-        boolean podsReady = observed.statefulSets().values().stream()
-                .anyMatch(zone -> zone.getStatus() != null
-                        && zone.getStatus().getReadyReplicas() != null
-                        && zone.getStatus().getReadyReplicas() > 0);
-        return podsReady
-                ? Fact.isUnknown(
-                        ConditionType.READY, ConditionReason.POOL_UNREACHABLE, "No member responds to the operator.")
-                : starting(observed);
-    }
-
-    private static Fact starting(ObservedPool observed) {
-        return Fact.isFalse(
-                ConditionType.READY,
-                ConditionReason.STARTING,
-                sentences(
-                        "Waiting for members to start.",
-                        Stream.concat(observed.troubles().stream(), MissingVolumes.of(observed).stream())
-                                .toList()));
-    }
-
-    private static String sentences(String first, List<String> others) {
-        return Stream.concat(Stream.of(first), others.stream()).collect(Collectors.joining(" "));
     }
 
     private static PoolZoneStatus zone(ObservedPool observed, PoolZone zone) {
@@ -416,31 +339,7 @@ public final class PoolStatusOf {
     }
 
     private static StoragePoolStatus copy(StoragePool pool) {
-        StoragePoolStatus copy = new StoragePoolStatus();
-        before(pool).ifPresent(status -> {
-            copy.setAccelerator(status.getAccelerator());
-            copy.setAccess(status.getAccess());
-            copy.setCells(status.getCells());
-            copy.setLastHandledReconcileAt(status.getLastHandledReconcileAt());
-            copy.setRegions(status.getRegions());
-            copy.setQuorumLoss(status.getQuorumLoss());
-            copy.setRecoveryEpoch(status.getRecoveryEpoch());
-            copy.setScaling(status.getScaling());
-            copy.setSelector(status.getSelector());
-            copy.setStorage(status.getStorage());
-            copy.setVersion(status.getVersion());
-            copy.setEndpoint(status.getEndpoint());
-            copy.setFormed(status.getFormed());
-            copy.setGroupsWithLeader(status.getGroupsWithLeader());
-            copy.setMembers(status.getMembers());
-            copy.setObservedGeneration(status.getObservedGeneration());
-            copy.setPoolID(status.getPoolID());
-            copy.setReplicationGroups(status.getReplicationGroups());
-            copy.setInitialReplicationGroups(status.getInitialReplicationGroups());
-            copy.setZoneNames(status.getZoneNames());
-            copy.setZones(status.getZones());
-        });
-        return copy;
+        return StatusCopy.of(pool.getStatus(), StoragePoolStatus.class);
     }
 
     private static Optional<StoragePoolStatus> before(StoragePool pool) {

@@ -157,15 +157,7 @@ public final class ScheduleStatusOf {
     }
 
     private static BackupScheduleStatus copy(BackupScheduleStatus status) {
-        BackupScheduleStatus copy = new BackupScheduleStatus();
-        copy.setLastBackup(status.getLastBackup());
-        copy.setLastBackupDateTime(status.getLastBackupDateTime());
-        copy.setLastProofBackup(status.getLastProofBackup());
-        copy.setLastScheduleDateTime(status.getLastScheduleDateTime());
-        copy.setLastVerifiedBackup(status.getLastVerifiedBackup());
-        copy.setLastVerifiedDateTime(status.getLastVerifiedDateTime());
-        copy.setNextScheduleDateTime(status.getNextScheduleDateTime());
-        return copy;
+        return StatusCopy.of(status, BackupScheduleStatus.class);
     }
 
     private static List<Condition> conditionsBefore(BackupSchedule schedule) {

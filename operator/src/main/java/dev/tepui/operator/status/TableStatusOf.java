@@ -404,34 +404,7 @@ public final class TableStatusOf {
 
     /** Copies the last known values, which remain if the pool reports nothing. */
     private static TableStatus copy(Table table) {
-        TableStatus copy = new TableStatus();
-        Optional.ofNullable(table.getStatus()).ifPresent(status -> {
-            copy.setAckResourceMetadata(status.getAckResourceMetadata());
-            copy.setContinuousBackups(status.getContinuousBackups());
-            copy.setCreationDateTime(status.getCreationDateTime());
-            copy.setGlobalSecondaryIndexesDescriptions(status.getGlobalSecondaryIndexesDescriptions());
-            copy.setGlobalTableVersion(status.getGlobalTableVersion());
-            copy.setReplicas(status.getReplicas());
-            copy.setItemCount(status.getItemCount());
-            copy.setLastHandledReconcileAt(status.getLastHandledReconcileAt());
-            copy.setLatestStreamARN(status.getLatestStreamARN());
-            copy.setLatestStreamLabel(status.getLatestStreamLabel());
-            copy.setMigration(status.getMigration());
-            copy.setObservedGeneration(status.getObservedGeneration());
-            copy.setPool(status.getPool());
-            copy.setProvisionedThroughput(status.getProvisionedThroughput());
-            copy.setResourcePolicy(status.getResourcePolicy());
-            copy.setRestoreInPlace(status.getRestoreInPlace());
-            copy.setRestoredFrom(status.getRestoredFrom());
-            copy.setRestoreSummary(status.getRestoreSummary());
-            copy.setStreamSinks(status.getStreamSinks());
-            copy.setTableID(status.getTableID());
-            copy.setTableSizeBytes(status.getTableSizeBytes());
-            copy.setTableStatus(status.getTableStatus());
-            copy.setTimeToLive(status.getTimeToLive());
-            copy.setVectorIndexesDescriptions(status.getVectorIndexesDescriptions());
-        });
-        return copy;
+        return StatusCopy.of(table.getStatus(), TableStatus.class);
     }
 
     private static List<Condition> conditionsBefore(Table table) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LeadershipTransfersTest {
+    private boolean ready = true;
     private Instant now = Instant.parse("2026-11-23T12:00:00Z");
     private final LeadershipTransfers leadershipTransfers = new LeadershipTransfers(new Clock() {
         @Override
@@ -45,7 +46,7 @@ class LeadershipTransfersTest {
                 new NodeStatus.Group(NodeStatus.CATALOGUE_GROUP, "LEADER", null, 1, 1, 1, null),
                 new NodeStatus.Group(0, role, null, 1, 1, 1, null));
         NodeStatus member = new NodeStatus(
-                "a", "a", "default", true, "id", true, "0.1", null, null, null, null, null, null, null, null, null,
+                "a", "a", "default", true, "id", ready, "0.1", null, null, null, null, null, null, null, null, null,
                 null, null, null, null, groups, null, null);
         return leadershipTransfers.isInFlight(new ObservedPool(
                 pool,
@@ -56,6 +57,14 @@ class LeadershipTransfersTest {
                 Map.of("a", new NodeResponse.Ok<>(member)),
                 List.of(),
                 Map.of()));
+    }
+
+    @Test
+    void shouldGiveMembersAShortTimeToLearnOfANewLeader() {
+        ready = false;
+
+        assertThat(isInFlightAfter(0, "LEADER")).isTrue();
+        assertThat(isInFlightAfter(5, "LEADER")).isFalse();
     }
 
     @Test

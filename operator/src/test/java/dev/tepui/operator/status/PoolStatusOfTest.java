@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,22 @@ class PoolStatusOfTest {
         assertThat(PoolStatusOf.paused(pool, Instant.EPOCH).getConditions())
                 .extracting(Condition::getType)
                 .containsExactly("Paused", "ObjectStoreReachable");
+    }
+
+    @Test
+    void shouldKeepAllFieldsWhileThePoolIsNotObserved() {
+        StoragePool pool = new KubernetesSerialization()
+                .unmarshal("status: {poolID: id, archive: {rpoSeconds: 30}, autoscaling: {}}", StoragePool.class);
+
+        List<StoragePoolStatus> statuses = List.of(
+                PoolStatusOf.paused(pool, Instant.EPOCH),
+                PoolStatusOf.blocked(pool, "Tables remain.", Instant.EPOCH),
+                PoolStatusOf.failed(pool, "The request timed out.", Instant.EPOCH));
+
+        assertThat(statuses)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("conditions")
+                .containsOnly(pool.getStatus());
+        assertThat(pool.getStatus().getConditions()).isNullOrEmpty();
     }
 
     @Test

@@ -129,6 +129,8 @@ public enum ConditionReason {
      * groups.
      */
     GROUPS_WITHOUT_LEADER("GroupsWithoutLeader"),
+    /** All replication groups have a leader, but no member reports that it is ready to accept requests. */
+    MEMBERS_NOT_READY("MembersNotReady"),
     /** Quorum is lost. A forced recovery waits for an administrator's confirmation. */
     CONFIRMATION_REQUIRED("ConfirmationRequired"),
     /** Quorum is lost. A forced recovery has been confirmed, and the members have not started it yet. */
