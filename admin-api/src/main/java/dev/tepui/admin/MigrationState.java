@@ -11,11 +11,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  *
  * @param definition the migration as it was last declared
  * @param removed whether it was removed. Before the cutover, that pauses it and is reported as a problem
+ * @param awaitsLateChanges whether it was removed after the cutover, and still follows the source for late changes
  * @param writable whether the table accepts the writes of clients
  */
 public record MigrationState(
         ObjectNode definition,
         @JsonInclude(NON_DEFAULT) boolean removed,
+        @JsonInclude(NON_DEFAULT) boolean awaitsLateChanges,
         String phase,
         boolean writable,
         String message,
@@ -32,6 +34,9 @@ public record MigrationState(
         Verification lastVerification,
         Problem problem) {
 
+    /** A declared migration that has only this member, with the value true, is a removal that does not wait. */
+    public static final String DISCARD_LATE_CHANGES = "discardLateChanges";
+
     /** What keeps the migration from proceeding, with a reason in CamelCase. */
     public record Problem(String reason, String message) {}
 
@@ -45,6 +50,6 @@ public record MigrationState(
 
     /** Whether the migration is over, and the pool is only deleting its remains. */
     public boolean hasEnded() {
-        return removed && problem == null;
+        return removed && !awaitsLateChanges && problem == null;
     }
 }

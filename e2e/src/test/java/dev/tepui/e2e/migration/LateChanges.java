@@ -10,7 +10,10 @@ import java.util.Set;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** A cutover whose quiet period is much shorter than the delay of the source's last changes. */
+/**
+ * A cutover whose quiet period is much shorter than the delay of the source's last changes. The migration is removed
+ * before they arrive.
+ */
 enum LateChanges {
     DELAYED_RECORDS,
     LATE_SHARDS,
@@ -39,8 +42,9 @@ enum LateChanges {
             declare(pools, table, proxy, "Target");
             pools.awaitStatus(
                     table, "the cutover", status -> status.path("writable").asBoolean());
-            check(pools, table);
             pools.declareTarget(table, null);
+            check(pools, table);
+            pools.endMigration(table);
         }
     }
 

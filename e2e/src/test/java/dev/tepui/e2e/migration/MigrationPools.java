@@ -108,6 +108,11 @@ final class MigrationPools implements AutoCloseable {
         put(target, liveMember, name, TABLE.formatted(name, migration, ""));
     }
 
+    /** Removes a migration without waiting for late changes. */
+    void endMigration(String name) {
+        declareTarget(name, "{\"discardLateChanges\":true}");
+    }
+
     /** The JSON of a migration. */
     static String migration(String table, String endpoint, String streamsEndpoint, int segments, String primary) {
         String json = """

@@ -153,7 +153,7 @@ final class MigrationRun implements AutoCloseable {
             target.putItem(request -> request.tableName(table).item(SourceWorkload.item(0, 0)));
         }
         assertThat(proxy.denied()).as(table).isEmpty();
-        pools.declareTarget(table, null);
+        pools.endMigration(table);
     }
 
     @Override

@@ -180,6 +180,7 @@ final class MigrationAttempt implements AutoCloseable {
             case VERIFY -> sweeps.verify(spec);
             case CUT_OVER -> cutOver(decision, table);
             case ROLL_BACK -> tryFinishRollback(table);
+            case END -> end(table);
             default -> {
                 sweeps.close();
                 if (decision.phase() != MigrationProgress.Phase.STARTING) {
@@ -200,6 +201,12 @@ final class MigrationAttempt implements AutoCloseable {
         recorder.save(decision, null);
         Stages.await(session.cutOver(now));
         LOG.info("cut over a migration table={}", table.name());
+    }
+
+    private void end(Table table) throws InterruptedException {
+        Stages.await(session.end());
+        isOver = true;
+        LOG.info("ended a migration table={}", table.name());
     }
 
     private void tryFinishRollback(Table table) throws InterruptedException {
@@ -230,7 +237,7 @@ final class MigrationAttempt implements AutoCloseable {
         LOG.info(
                 "rolled back a migration table={} unappliedWrites={}",
                 table.name(),
-                before.unapplied().count());
+                before.unapplied().count() + before.late().unapplied().count());
     }
 
     private void measureReverseBacklog(Table table) throws InterruptedException {
@@ -247,16 +254,19 @@ final class MigrationAttempt implements AutoCloseable {
     }
 
     private Problem problem(Migration migration) {
-        RunnerState.Unapplied unapplied = recorder.state().unapplied();
-        boolean lacksWrites = migration.stage() != Migration.Stage.INBOUND && unapplied.count() > 0;
+        RunnerState state = recorder.state();
+        boolean lacksWrites = migration.stage() != Migration.Stage.INBOUND && state.lacksWrites();
+        boolean cannotEnd =
+                migration.awaitsLateChanges() && state.gap() && !state.late().areComplete(migration.cutover());
         return Stream.of(
+                        cannotEnd ? Problems.LATE_CHANGES_UNKNOWN : null,
                         reverseFailure == null ? null : Problems.reverseReplication(reverseFailure),
                         following.problem(),
                         feed.problem(),
                         stepping.problem(),
                         sweeps.problem(),
                         measuring.problem(),
-                        lacksWrites ? Problems.unapplied(unapplied) : null)
+                        lacksWrites ? Problems.unapplied(state) : null)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

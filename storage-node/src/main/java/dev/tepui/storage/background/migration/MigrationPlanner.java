@@ -4,6 +4,7 @@ import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationProgress.Phase;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
+import java.time.Instant;
 
 /** Decides the next step of a migration, and describes it for the status. Pure. */
 final class MigrationPlanner {
@@ -25,7 +26,8 @@ final class MigrationPlanner {
         COPY,
         VERIFY,
         CUT_OVER,
-        ROLL_BACK
+        ROLL_BACK,
+        END
     }
 
     /**
@@ -85,11 +87,36 @@ final class MigrationPlanner {
     }
 
     private static Decision open(Facts facts) {
-        String message = facts.migration().spec().reverseReplication()
-                ? "The table accepts writes and replicates them to the source."
-                : "The table accepts writes. Remove spec.migration to end the migration.";
-        String gap = facts.state().gap() ? " The source's stream had a gap, so writes to it may be unreported." : "";
-        return new Decision(Step.NONE, Phase.CUT_OVER, message + gap, hasRecentForeignWrite(facts));
+        Migration migration = facts.migration();
+        String writes = migration.spec().reverseReplication()
+                ? "The table accepts writes and replicates them to the source. "
+                : "The table accepts writes. ";
+        boolean isComplete = facts.state().late().areComplete(migration.cutover());
+        return new Decision(
+                isComplete && migration.awaitsLateChanges() ? Step.END : Step.NONE,
+                Phase.CUT_OVER,
+                writes + (isComplete ? adviceToEnd(facts) : reasonToWait(facts)),
+                hasRecentForeignWrite(facts));
+    }
+
+    private static String adviceToEnd(Facts facts) {
+        return "No more late changes are expected."
+                + (facts.state().gap() ? " The source's stream had a gap, so writes to it may be unreported." : "")
+                + (facts.state().lacksWrites() ? " Check the items whose changes were not applied first." : "")
+                + " Remove spec.migration to end the migration"
+                + (facts.migration().spec().reverseReplication() ? " when you no longer need a rollback." : ".");
+    }
+
+    private static String reasonToWait(Facts facts) {
+        if (facts.state().gap()) {
+            return Problems.LATE_CHANGES_UNKNOWN.message();
+        }
+        long awaitedMillis =
+                facts.state().late().awaitedMillis(facts.migration().cutover());
+        return "Changes from before the cutover can still arrive, so keep the source and its credentials. The"
+                + " migration " + (facts.migration().awaitsLateChanges() ? "ends" : "can end")
+                + " when the source's stream has been read up to "
+                + Instant.ofEpochSecond(Math.ceilDiv(awaitedMillis, 1_000)) + ".";
     }
 
     private static Decision inbound(Facts facts) {

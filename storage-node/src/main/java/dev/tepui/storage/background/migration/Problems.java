@@ -10,6 +10,12 @@ final class Problems {
     static final String INVALID_ITEM = "InvalidItem";
     static final String EXPORT_UNUSABLE = "ExportUnusable";
 
+    static final Problem LATE_CHANGES_UNKNOWN = new Problem(
+            "LateChangesUnknown",
+            "The source's stream had a gap while late changes could still arrive, so the table may lack the last writes"
+                    + " before the cutover. The migration ends only if you accept that by annotating the Table with"
+                    + " tepui.dev/discard-late-changes=true.");
+
     private Problems() {}
 
     static Problem of(RuntimeException failure) {
@@ -47,14 +53,27 @@ final class Problems {
                 : failure instanceof OperationalException && !(failure instanceof MigrationException);
     }
 
-    static Problem unapplied(RunnerState.Unapplied writes) {
-        String keys = writes.keys().isEmpty() ? "" : " Their keys include " + String.join(", ", writes.keys()) + ".";
+    /** Describes the writes of a state that {@link RunnerState#lacksWrites}. */
+    static Problem unapplied(RunnerState state) {
+        String foreign = finding(
+                state.unapplied(),
+                "The source has writes that this table lacks",
+                "Stop any client that still writes to the source.");
+        String late = finding(
+                state.late().unapplied(),
+                "Writes from before the cutover arrived late and were not applied",
+                "Their items had already been written or had expired in this table, or it did not accept late changes,"
+                        + " as during a rollback.");
         return new Problem(
-                "SourceWrittenAfterCutover",
-                "The source has writes that this table lacks (writes found: " + writes.count() + ")." + keys
-                        + " Either a client wrote to the source after the cutover, or a write arrived after its item"
-                        + " had changed here. Stop any such client, and repeat the writes here. The members log the"
+                foreign.isEmpty() ? "LateChangesNotApplied" : "SourceWrittenAfterCutover",
+                foreign + late + "Do not replay the writes, because this table's items may be newer. Compare each item"
+                        + " with its records in the source's stream, and merge what is missing. The members log the"
                         + " keys.");
+    }
+
+    private static String finding(RunnerState.Unapplied writes, String summary, String detail) {
+        String keys = writes.keys().isEmpty() ? "" : "Their keys include " + String.join(", ", writes.keys()) + ". ";
+        return writes.count() == 0 ? "" : summary + " (writes found: " + writes.count() + "). " + keys + detail + " ";
     }
 
     static Problem reverseReplication(String failure) {

@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.migration.MigrationPlanner.Decision;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
 final class ProgressRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(ProgressRecorder.class);
     private static final long SAVE_MILLIS = 1_000;
+    /** Limits the load on the catalogue's log. The sums of a large table are saved about every four seconds. */
+    private static final long SAVED_BYTES_PER_MILLI = 64;
 
     private final MigrationSession session;
     private final Scheduler scheduler;
@@ -91,7 +94,7 @@ final class ProgressRecorder {
         return saved;
     }
 
-    /** Saves once a second, and at once if the phase or the problem has changed. */
+    /** Saves at most once a second, but at once if the phase or the problem has changed. */
     void saveIfDue(Decision decision, Problem problem) throws InterruptedException {
         boolean isNews = decision.phase() != saved.phase() || (problem == null) != (saved.problem() == null);
         if (isNews || scheduler.nowMillis() >= saveDueMillis) {
@@ -101,7 +104,8 @@ final class ProgressRecorder {
 
     void save(Decision decision, Problem problem) throws InterruptedException {
         MigrationProgress progress = progress(decision, problem);
-        Stages.await(session.save(new MigrationCheckpoint(progress, RunnerStateCodec.encode(state))));
+        Bytes position = RunnerStateCodec.encode(state, session.poolVersion());
+        Stages.await(session.save(new MigrationCheckpoint(progress, position)));
         if (problem != null
                 && (saved.problem() == null || !saved.problem().reason().equals(problem.reason()))) {
             LOG.warn(
@@ -111,7 +115,7 @@ final class ProgressRecorder {
                     problem.message());
         }
         saved = progress;
-        saveDueMillis = scheduler.nowMillis() + SAVE_MILLIS;
+        saveDueMillis = scheduler.nowMillis() + Math.max(SAVE_MILLIS, position.array().length / SAVED_BYTES_PER_MILLI);
     }
 
     private MigrationProgress progress(Decision decision, Problem problem) {

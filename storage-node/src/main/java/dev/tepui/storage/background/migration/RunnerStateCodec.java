@@ -4,6 +4,7 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import java.util.List;
 
 /**
@@ -11,9 +12,11 @@ import java.util.List;
  *
  * <pre>
  * state         version 01 · source ID? · stream position? · copy? · unverified · gap · verification? ·
- *               unapplied writes varint; version 02 · the same · count varint · their keys …
+ *               unapplied writes varint; version 02 · the same · count varint · their keys …;
+ *               version 03 · as 02 · late changes
+ * late changes  last arrival varint · read until varint · unapplied varint · count varint · their keys …
  * copy          export? · segments
- * verification  token? · segments · segment · differences varint
+ * verification  token? · segments · segment · differences varint; in version 03 also (segment · sums)?
  * segments      count varint · segment …
  * segment       cursor? · items varint · done
  * </pre>
@@ -22,12 +25,21 @@ final class RunnerStateCodec {
     private static final int VERSION = 1;
     /** From pool version 13. */
     private static final int WITH_KEYS = 2;
+    /** From pool version 14. */
+    private static final int WITH_SUMS_AND_LATE_CHANGES = 3;
 
     private RunnerStateCodec() {}
 
+    /** Encodes what a pool can store. The sums only save reads, so they yield to the positions of very many shards. */
+    static Bytes encode(RunnerState state, int poolVersion) {
+        RunnerState readable = state.readableIn(poolVersion);
+        Bytes all = encode(readable);
+        return all.array().length <= MigrationCheckpoint.POSITION_MAX_BYTES ? all : encode(readable.withoutSums());
+    }
+
     static Bytes encode(RunnerState state) {
-        List<String> keys = state.unapplied().keys();
-        BinaryWriter out = new BinaryWriter(256).putByte(keys.isEmpty() ? VERSION : WITH_KEYS);
+        int version = oldestVersionFor(state);
+        BinaryWriter out = new BinaryWriter(256).putByte(version);
         out.putOptionalString(state.sourceId()).putOptional(state.stream());
         out.putBoolean(state.copy() != null);
         if (state.copy() != null) {
@@ -36,15 +48,22 @@ final class RunnerStateCodec {
         RunnerState.Verification verification = state.verification();
         out.putBoolean(state.unverified()).putBoolean(state.gap()).putBoolean(verification != null);
         if (verification != null) {
-            put(out.putOptionalString(verification.token()), verification.source());
-            put(out, verification.target());
-            out.putVarint(verification.differences());
+            put(out, verification, version);
         }
-        out.putVarint(state.unapplied().count());
-        if (!keys.isEmpty()) {
-            out.putStrings(keys);
+        put(out, state.unapplied(), version);
+        if (version == WITH_SUMS_AND_LATE_CHANGES) {
+            LateChanges late = state.late();
+            put(out.putVarint(late.arrivedMillis()).putVarint(late.readMillis()), late.unapplied(), version);
         }
         return new Bytes(out.toByteArray());
+    }
+
+    private static int oldestVersionFor(RunnerState state) {
+        boolean hasSums = state.verification() != null && state.verification().sums() != null;
+        if (hasSums || !state.late().equals(LateChanges.NONE)) {
+            return WITH_SUMS_AND_LATE_CHANGES;
+        }
+        return state.unapplied().keys().isEmpty() ? VERSION : WITH_KEYS;
     }
 
     /** Decodes a position; null is the start. */
@@ -54,7 +73,7 @@ final class RunnerStateCodec {
         }
         BinaryReader in = new BinaryReader(positionOrNull.array());
         int version = in.getByte();
-        if (version != VERSION && version != WITH_KEYS) {
+        if (version < VERSION || version > WITH_SUMS_AND_LATE_CHANGES) {
             throw new EncodingException("unknown version of a migration checkpoint: " + version);
         }
         RunnerState state = new RunnerState(
@@ -63,14 +82,48 @@ final class RunnerStateCodec {
                 in.getBoolean() ? new RunnerState.Copy(in.getOptionalString(), segments(in)) : null,
                 in.getBoolean(),
                 in.getBoolean(),
-                in.getBoolean()
-                        ? new RunnerState.Verification(
-                                in.getOptionalString(), segments(in), segment(in), in.getVarint())
-                        : null,
-                new RunnerState.Unapplied(
-                        in.getVarint(), version == VERSION ? List.of() : in.getList(BinaryReader::getString)));
+                in.getBoolean() ? verification(in, version) : null,
+                unapplied(in, version),
+                version == WITH_SUMS_AND_LATE_CHANGES
+                        ? new LateChanges(in.getVarint(), in.getVarint(), unapplied(in, version))
+                        : LateChanges.NONE);
         in.expectEnd();
         return state;
+    }
+
+    private static RunnerState.Verification verification(BinaryReader in, int version) {
+        String token = in.getOptionalString();
+        List<Segment> source = segments(in);
+        Segment target = segment(in);
+        long differences = in.getVarint();
+        return version == WITH_SUMS_AND_LATE_CHANGES && in.getBoolean()
+                ? new RunnerState.Verification(token, source, target, differences, segment(in), KeySums.get(in))
+                : new RunnerState.Verification(token, source, target, differences);
+    }
+
+    private static RunnerState.Unapplied unapplied(BinaryReader in, int version) {
+        return new RunnerState.Unapplied(
+                in.getVarint(), version == VERSION ? List.of() : in.getList(BinaryReader::getString));
+    }
+
+    private static void put(BinaryWriter out, RunnerState.Verification verification, int version) {
+        put(out.putOptionalString(verification.token()), verification.source());
+        put(out, verification.target());
+        out.putVarint(verification.differences());
+        if (version == WITH_SUMS_AND_LATE_CHANGES) {
+            out.putBoolean(verification.sums() != null);
+        }
+        if (verification.sums() != null) {
+            put(out, verification.summed());
+            verification.sums().put(out);
+        }
+    }
+
+    private static void put(BinaryWriter out, RunnerState.Unapplied unapplied, int version) {
+        out.putVarint(unapplied.count());
+        if (version != VERSION) {
+            out.putStrings(unapplied.keys());
+        }
     }
 
     private static void put(BinaryWriter out, List<Segment> segments) {

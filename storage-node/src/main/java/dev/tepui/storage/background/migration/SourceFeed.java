@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.migration;
 
 import dev.tepui.storage.background.migration.MigrationPlanner.StreamStatus;
+import dev.tepui.storage.background.migration.UnappliedChanges.Found;
 import dev.tepui.storage.background.migration.source.SourceChange;
 import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceExport;
@@ -9,7 +10,6 @@ import dev.tepui.storage.background.migration.source.StreamFollower;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.model.migration.MigrationSpec;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.json.JsonText;
 import java.nio.charset.StandardCharsets;
@@ -113,16 +113,19 @@ final class SourceFeed implements AutoCloseable {
     }
 
     private void consume(Table table) throws InterruptedException {
-        Optional<List<SourceChange>> unapplied =
-                table.migration().stage() == Migration.Stage.INBOUND ? apply(table) : watch(table);
+        boolean isInbound = table.migration().stage() == Migration.Stage.INBOUND;
+        Optional<Found> unapplied = isInbound ? apply(table) : watch(table);
         if (unapplied.isEmpty()) {
             return;
         }
         status = status.caughtUp(pending.caughtUpMillis(), polledMillis);
         consumedMillis = pending.progressMillis();
         pending = null;
+        if (!isInbound && !recorder.state().gap()) {
+            recorder.update(state -> state.withLate(state.late().readTo(consumedMillis)));
+        }
         // Unapplied writes are recorded with their position, so that a replay does not count them again.
-        if (!unapplied.get().isEmpty()) {
+        if (!unapplied.get().equals(Found.NONE)) {
             report(table, unapplied.get());
             tryRecordPosition();
         } else if (context.runner().nowMillis() >= positionDueMillis) {
@@ -140,18 +143,25 @@ final class SourceFeed implements AutoCloseable {
         return true;
     }
 
-    private void report(Table table, List<SourceChange> unapplied) {
-        List<String> keys = unapplied.stream()
-                .limit(Math.max(
-                        0, LOGGED_KEYS_MAX - recorder.state().unapplied().count()))
+    private void report(Table table, Found found) {
+        List<String> late = keysToLog(found.late(), recorder.state().late().unapplied());
+        late.forEach(key -> LOG.warn("did not apply a late change of a migration table={} key={}", table.name(), key));
+        List<String> foreign = keysToLog(found.foreign(), recorder.state().unapplied());
+        foreign.forEach(
+                key -> LOG.warn("a table lacks a write to its migration's source table={} key={}", table.name(), key));
+        recorder.update(state -> state.withUnapplied(found.foreign().size(), foreign)
+                .withLate(state.late().withUnapplied(found.late().size(), late)));
+        if (!found.foreign().isEmpty()) {
+            recordLast(found.foreign());
+        }
+    }
+
+    private static List<String> keysToLog(List<SourceChange> changes, RunnerState.Unapplied before) {
+        return changes.stream()
+                .limit(Math.max(0, LOGGED_KEYS_MAX - before.count()))
                 .map(change -> new String(
                         new JsonText().item(change.key().attributes()).toBytes(), StandardCharsets.UTF_8))
                 .toList();
-        keys.forEach(
-                key -> LOG.warn("a table lacks a write to its migration's source table={} key={}", table.name(), key));
-        boolean storesKeys = context.tables().current().supports(PoolFeature.CUTOVER_TRACKING);
-        recorder.update(state -> state.withUnapplied(unapplied.size(), storesKeys ? keys : List.of()));
-        recordLast(unapplied);
     }
 
     private void open(Table table) {
@@ -175,7 +185,7 @@ final class SourceFeed implements AutoCloseable {
         recorder.update(known -> known.withStream(follower.checkpoint()));
     }
 
-    private Optional<List<SourceChange>> apply(Table table) throws InterruptedException {
+    private Optional<Found> apply(Table table) throws InterruptedException {
         List<SourceChange> writes = writes(table, pending.changes());
         if (!writes.isEmpty()) {
             status = status.written(context.nowMillis());
@@ -183,20 +193,23 @@ final class SourceFeed implements AutoCloseable {
         }
         transfer.stream().apply(pending);
         recorder.recordApplied(pending.changes().size(), Math.min(pending.progressMillis(), context.nowMillis()));
-        return Optional.of(List.of());
+        return Optional.of(Found.NONE);
     }
 
     /**
      * Returns the writes of the batch that the table lacks; empty if that cannot be decided yet. The cutover has stored
      * the exact position, so a change that was applied before it is not delivered again.
      */
-    private Optional<List<SourceChange>> watch(Table table) throws InterruptedException {
+    private Optional<Found> watch(Table table) throws InterruptedException {
         List<SourceChange> changes = pending.changes().stream()
                 .filter(change -> !change.precedesCopy())
                 .toList();
         boolean hadReverseWrites = recorder.current().reverseCaughtUpMillis() != 0;
-        Optional<List<SourceChange>> unapplied =
-                new UnappliedChanges(context, transfer, table).among(writes(table, changes), hadReverseWrites);
+        UnappliedChanges afterCutover = new UnappliedChanges(context, transfer, table);
+        if (changes.stream().anyMatch(afterCutover::isLate)) {
+            recorder.update(state -> state.withLate(state.late().arrivedAt(polledMillis)));
+        }
+        Optional<Found> unapplied = afterCutover.among(changes, writes(table, changes), hadReverseWrites);
         if (table.migration().reverseCapture() != null) {
             reverseSeenMillis = context.nowMillis();
         } else if (hadReverseWrites && pending.progressMillis() > reverseSeenMillis + REVERSE_IN_FLIGHT_MILLIS) {
@@ -206,7 +219,9 @@ final class SourceFeed implements AutoCloseable {
     }
 
     private List<SourceChange> writes(Table table, List<SourceChange> changes) throws InterruptedException {
-        return new ClientWrites(transfer.target(), table.timeToLive().desiredAttribute()).among(changes);
+        return new ClientWrites(
+                        transfer.target(), transfer.keys(), table.timeToLive().desiredAttribute())
+                .among(changes);
     }
 
     private void recordLast(List<SourceChange> writes) {

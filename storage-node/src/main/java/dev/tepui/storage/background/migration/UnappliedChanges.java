@@ -3,11 +3,9 @@ package dev.tepui.storage.background.migration;
 import dev.tepui.storage.background.migration.source.SourceChange;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.table.Table;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Handles the source's changes that arrive after the cutover, and finds those that the table lacks.
@@ -20,34 +18,42 @@ record UnappliedChanges(MigrationContext context, Transfer transfer, Table table
     /** DynamoDB rounds the times of records down to seconds. */
     private static final long RECORD_TIME_PRECISION_MILLIS = 1_000;
 
+    /** The writes of the source's clients that the table lacks. */
+    record Found(List<SourceChange> late, List<SourceChange> foreign) {
+        static final Found NONE = new Found(List.of(), List.of());
+    }
+
+    /** Whether the change was made before the cutover. */
+    boolean isLate(SourceChange change) {
+        return change.atMillis() + RECORD_TIME_PRECISION_MILLIS
+                <= table.migration().cutover().atMillis();
+    }
+
     /**
-     * Applies the late changes, and returns the changes that the table lacks. Returns empty if reverse replication is
-     * too far behind to decide; then call it again with the same changes.
+     * Applies the late changes, including expiries, and returns the writes that the table lacks. Returns empty if
+     * reverse replication is too far behind to decide; then call it again with the same changes.
      *
+     * @param writes those of the changes that are not expiries
      * @param mayHaveReverseWrites whether the changes can include writes of reverse replication that has been disabled
      */
-    Optional<List<SourceChange>> among(List<SourceChange> changes, boolean mayHaveReverseWrites)
+    Optional<Found> among(List<SourceChange> changes, List<SourceChange> writes, boolean mayHaveReverseWrites)
             throws InterruptedException {
         Migration migration = table.migration();
-        long cutoverMillis = migration.cutover().atMillis();
-        Map<Boolean, List<SourceChange>> byLateness = changes.stream()
-                .collect(Collectors.partitioningBy(
-                        change -> change.atMillis() + RECORD_TIME_PRECISION_MILLIS <= cutoverMillis));
-        List<SourceChange> late = byLateness.get(true);
+        List<SourceChange> late = changes.stream().filter(this::isLate).toList();
         if (migration.acceptsLateChanges()) {
             transfer.stream().write(late);
         }
-        List<SourceChange> lacking = new ArrayList<>(transfer.differingFromTarget(late));
+        List<SourceChange> lacking = transfer.differingFromTarget(late).stream()
+                .filter(new HashSet<>(writes)::contains)
+                .toList();
+        List<SourceChange> later =
+                writes.stream().filter(write -> !isLate(write)).toList();
         if (migration.reverseCapture() == null) {
-            lacking.addAll(mayHaveReverseWrites ? List.of() : byLateness.get(false));
-            return Optional.of(lacking);
+            return Optional.of(new Found(lacking, mayHaveReverseWrites ? List.of() : later));
         }
         return new ForeignWriteDetector(
                         context.groups(), context.runner(), transfer, table.number(), migration.reverseCapture())
-                .find(byLateness.get(false))
-                .map(foreign -> {
-                    lacking.addAll(foreign);
-                    return lacking;
-                });
+                .find(later)
+                .map(foreign -> new Found(lacking, foreign));
     }
 }

@@ -23,8 +23,8 @@ final class VerificationRun {
     private static final long SUSPECTS_MAX_MILLIS = 10_000;
     private static final int SUSPECT_OVERHEAD_BYTES = 100;
 
-    /** A page's suspects, and the progress after it. */
-    private record Compared(List<Suspect> suspects, Segment next) {}
+    /** A page's suspects, the digests of the keys that it contributes to the sums, and the progress after it. */
+    private record Compared(List<Suspect> suspects, long[] digests, Segment next) {}
 
     private interface Pages {
         Compared after(Segment at) throws InterruptedException;
@@ -35,8 +35,11 @@ final class VerificationRun {
     private final String token;
     private final int sourceSegments;
 
-    /** The segments of the source, followed by the pass over the target. */
+    /** The segments of the source, followed by the pass that sums the target and the one that repairs it. */
     private final List<Segment> segments;
+
+    /** Null if the checkpoint lacked them. Every key of the target is then looked up in the source. */
+    private KeySums sums;
 
     private long differences;
 
@@ -46,7 +49,9 @@ final class VerificationRun {
         this.token = from.token();
         this.sourceSegments = from.source().size();
         this.segments = new ArrayList<>(from.source());
+        this.segments.add(from.summed());
         this.segments.add(from.target());
+        this.sums = from.sums() == null && Segment.items(from.source()) == 0 ? KeySums.ZERO : from.sums();
         this.differences = from.differences();
     }
 
@@ -57,44 +62,50 @@ final class VerificationRun {
     /** Returns the progress. All items before its cursors have been repaired. It ends with the target's segment. */
     synchronized RunnerState.Verification progress() {
         return new RunnerState.Verification(
-                token, List.copyOf(segments.subList(0, sourceSegments)), segments.getLast(), differences);
+                token,
+                List.copyOf(segments.subList(0, sourceSegments)),
+                segments.getLast(),
+                differences,
+                segments.get(sourceSegments),
+                sums);
     }
 
     private void verify() throws InterruptedException {
         transfer.stream().awaitApplied(transfer.epochMillis().getAsLong() - LAG_MAX_MILLIS);
-        // The sums are not stored. Without them, every key of the target is looked up in the source.
-        boolean hasSums = Segment.items(progress().source()) == 0;
-        KeySums sums = new KeySums();
         List<Thread> scans = IntStream.range(0, sourceSegments)
-                .mapToObj(segment -> workers.start(() -> pass(segment, at -> compareSource(segment, at, sums))))
+                .mapToObj(segment -> workers.start(() -> pass(segment, at -> compareSource(segment, at))))
                 .toList();
         for (Thread scan : scans) {
             scan.join();
         }
-        if (hasSums) {
-            subtractTarget(sums);
+        if (progress().sums() != null) {
+            pass(sourceSegments, this::sumTarget);
         }
-        if (hasSums && !sums.anyDiffers()) {
-            commit(sourceSegments, Segment.START.after(null, 0), 0);
+        KeySums complete = progress().sums();
+        if (KeySums.ZERO.equals(complete)) {
+            commit(sourceSegments + 1, Segment.START.after(null, 0), List.of(), 0);
         } else {
-            pass(sourceSegments, at -> listTarget(at, position -> !hasSums || sums.differs(position)));
+            Predicate<Bytes> isSuspect = complete == null ? position -> true : complete.differing();
+            pass(sourceSegments + 1, at -> listTarget(at, isSuspect));
         }
     }
 
     private void pass(int segment, Pages pages) throws InterruptedException {
         for (Segment at = segment(segment); !at.done(); at = segment(segment)) {
             List<Suspect> suspects = new ArrayList<>();
+            List<long[]> digests = new ArrayList<>();
             long endMillis = transfer.epochMillis().getAsLong() + SUSPECTS_MAX_MILLIS;
             do {
                 Segment before = at;
                 Compared page = workers.retry(() -> pages.after(before));
                 suspects.addAll(page.suspects());
+                digests.add(page.digests());
                 at = page.next();
             } while (!at.done()
                     && !suspects.isEmpty()
                     && bytes(suspects) < SUSPECTS_MAX_BYTES
                     && transfer.epochMillis().getAsLong() < endMillis);
-            commit(segment, at, new ItemRepair(transfer, workers).repair(suspects));
+            commit(segment, at, digests, new ItemRepair(transfer, workers).repair(suspects));
         }
     }
 
@@ -104,7 +115,7 @@ final class VerificationRun {
                 .sum();
     }
 
-    private Compared compareSource(int segment, Segment at, KeySums sums) throws InterruptedException {
+    private Compared compareSource(int segment, Segment at) throws InterruptedException {
         return transfer.source().scan(segment, sourceSegments, at, (items, next, sequence) -> {
             List<Suspect> suspects = new ArrayList<>();
             for (List<Item> chunk : Chunks.forReads(items, Chunks::sizeOf)) {
@@ -115,18 +126,13 @@ final class VerificationRun {
                     }
                 }
             }
-            items.forEach(item -> sums.addSourceKey(transfer.keys().position(item)));
-            return new Compared(suspects, next);
+            return new Compared(suspects, KeySums.digests(items.stream().map(transfer.keys()::position)), next);
         });
     }
 
-    private void subtractTarget(KeySums sums) throws InterruptedException {
-        for (Segment at = Segment.START; !at.done(); ) {
-            Segment before = at;
-            Compared page = workers.retry(() -> listTarget(before, position -> true));
-            page.suspects().forEach(item -> sums.subtractTargetKey(item.position()));
-            at = page.next();
-        }
+    private Compared sumTarget(Segment at) throws InterruptedException {
+        Compared all = listTarget(at, position -> true);
+        return new Compared(List.of(), KeySums.digests(all.suspects().stream().map(Suspect::position)), all.next());
     }
 
     private Compared listTarget(Segment at, Predicate<Bytes> isSuspect) throws InterruptedException {
@@ -136,7 +142,8 @@ final class VerificationRun {
                     .map(this::suspect)
                     .filter(suspect -> isSuspect.test(suspect.position()))
                     .toList();
-            return new Compared(suspects, at.after(page.next(), page.items().size()));
+            return new Compared(
+                    suspects, new long[0], at.after(page.next(), page.items().size()));
         });
     }
 
@@ -148,7 +155,11 @@ final class VerificationRun {
         return segments.get(segment);
     }
 
-    private synchronized void commit(int segment, Segment at, long repaired) {
+    /** The sums change together with the cursor, so that a resumed run counts each key once. */
+    private synchronized void commit(int segment, Segment at, List<long[]> digests, long repaired) {
+        if (sums != null) {
+            sums = segment < sourceSegments ? sums.plus(digests) : sums.minus(digests);
+        }
         segments.set(segment, at);
         differences += repaired;
     }

@@ -84,7 +84,9 @@ public sealed interface MigrationCommands permits Command {
         /** All groups have dropped the items' versions. */
         FORGET(8),
         /** Like {@link #CUT_OVER}, but the groups then mark written items and accept late changes of the others. */
-        CUT_OVER_WITH_MARKS(9);
+        CUT_OVER_WITH_MARKS(9),
+        /** No more late changes are expected for a migration that has been removed. From pool version 14. */
+        END(10);
 
         static final CodeTable<MigrationAction> CODES = CodeTable.of(MigrationAction.class, action -> action.code);
 
@@ -96,7 +98,10 @@ public sealed interface MigrationCommands permits Command {
 
         /** Whether it reports a result from all groups, so that it must not miss one that a split has created. */
         public boolean reportsOnAllGroups() {
-            return this != CLAIM && this != CUT_OVER && this != CUT_OVER_WITH_MARKS && this != FINISH_ROLLBACK;
+            return switch (this) {
+                case BEGIN, ABANDON, RESUME, HALT, FORGET -> true;
+                case CLAIM, CUT_OVER, CUT_OVER_WITH_MARKS, FINISH_ROLLBACK, END -> false;
+            };
         }
     }
 }

@@ -25,6 +25,8 @@ public final class MigrationCodec {
     private static final int WITH_QUIET_PERIOD = 2;
     /** The prefix of a migration whose cutover has an epoch. That epoch follows. */
     private static final int CUTOVER_EPOCH = 0x80;
+    /** Takes the place of a declaration's flag for whether it has a migration. */
+    private static final int DEFERRED_REMOVAL = 2;
 
     private static final CodeTable<Migration.Stage> STAGES =
             CodeTable.of(Migration.Stage.class, stage -> switch (stage) {
@@ -98,6 +100,10 @@ public final class MigrationCodec {
 
     /** Appends the migration of a declaration. */
     public static void put(BinaryWriter out, MigrationChange change) {
+        if (change.isDeferred()) {
+            out.putByte(DEFERRED_REMOVAL);
+            return;
+        }
         out.putBoolean(change.spec() != null);
         if (change.spec() != null) {
             put(out, change.spec());
@@ -105,6 +111,10 @@ public final class MigrationCodec {
     }
 
     public static MigrationChange getChange(BinaryReader in) {
+        if (in.peekByte() == DEFERRED_REMOVAL) {
+            in.getByte();
+            return MigrationChange.DEFERRED_REMOVAL;
+        }
         return new MigrationChange(in.getBoolean() ? getSpec(in) : null);
     }
 

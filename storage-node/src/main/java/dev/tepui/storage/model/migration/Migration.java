@@ -14,7 +14,7 @@ import java.util.Objects;
  * @param versionsNumber the table number under which groups store the items' {@link MigrationVersion}s
  * @param since the version of the table's consumers before the migration began
  * @param cutover the last cutover
- * @param withdrawn whether the user has removed the migration too early, which pauses it
+ * @param withdrawn whether the user has removed the migration too early. That pauses it, unless the table is open
  * @param recovering whether the groups' gates are yet to be inspected after a forced recovery
  * @param settled whether all groups have the current {@link #gate}
  */
@@ -78,7 +78,16 @@ public record Migration(
     /** Whether a runner should work on it. */
     public boolean isRunnable() {
         boolean hasWork = stage == Stage.INBOUND || stage == Stage.OPEN || stage == Stage.ROLLING_BACK;
-        return hasWork && !withdrawn && !recovering;
+        return hasWork && !isPaused() && !recovering;
+    }
+
+    private boolean isPaused() {
+        return withdrawn && stage != Stage.OPEN;
+    }
+
+    /** Whether it has been removed after the cutover, and continues until no more late changes are expected. */
+    public boolean awaitsLateChanges() {
+        return withdrawn && stage == Stage.OPEN;
     }
 
     /** Whether client writes are rejected and expiry is paused. Groups follow when it is {@link #settled}. */
@@ -136,7 +145,7 @@ public record Migration(
 
     /** The problem for the status, or null. */
     public Problem problem(MigrationProgress progress) {
-        if (withdrawn) {
+        if (isPaused()) {
             return WITHDRAWN;
         }
         return stage == Stage.HALTED ? HALTED : stage == Stage.ENDING ? null : progress.problem();
@@ -172,9 +181,18 @@ public record Migration(
     /** Returns the migration after the user has removed it. Only a complete table is opened without a decision. */
     public Migration removed() {
         if (stage == Stage.INBOUND || stage == Stage.ROLLING_BACK) {
-            return new Migration(spec, stage, epoch, versionsNumber, since, cutover, true, recovering, settled);
+            return withdrawn(true);
         }
-        return withdrawn || recovering ? this : in(Stage.ENDING);
+        return isPaused() || recovering ? this : withdrawn(false).in(Stage.ENDING);
+    }
+
+    /** Like {@link #removed}, but an open table keeps its migration until the runner ends it. */
+    public Migration removedAfterLateChanges() {
+        return stage == Stage.OPEN ? withdrawn(true) : removed();
+    }
+
+    private Migration withdrawn(boolean isRemoved) {
+        return new Migration(spec, stage, epoch, versionsNumber, since, cutover, isRemoved, recovering, settled);
     }
 
     /** Returns the migration with a new runner. */
@@ -231,7 +249,8 @@ public record Migration(
                         spec.reverseReplication(),
                         Primary.SOURCE,
                         spec.quietSeconds());
-        return new Migration(kept, next, epoch, versionsNumber, since, cutover, withdrawn, false, false);
+        boolean staysRemoved = agrees ? withdrawn : isPaused();
+        return new Migration(kept, next, epoch, versionsNumber, since, cutover, staysRemoved, false, false);
     }
 
     /** Whether groups must be informed because the migration was {@code beforeOrNull} until now. */

@@ -65,6 +65,8 @@ public enum PoolFeature {
 
     /** A migration has a quiet period, and groups mark the items written after the cutover. */
     CUTOVER_TRACKING(13, "A migration can set quietPeriodSeconds"),
+    /** A removed migration waits for late changes. Its checkpoint tracks them, and has the sums of a verification. */
+    DEFERRED_MIGRATION_END(14),
     /** Transactions and backfills limit the stored items that one log entry copies. */
     BOUNDED_ENTRIES(14);
 

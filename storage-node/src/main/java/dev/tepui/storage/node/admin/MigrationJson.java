@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.MigrationState;
 import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.migration.MigrationSpec.Copy;
@@ -29,7 +30,8 @@ final class MigrationJson {
     private MigrationJson() {}
 
     /**
-     * Returns null if the body has no such member, as that of an older operator. The value null removes the migration.
+     * Returns null if the body has no such member, as that of an older operator. The value null removes the migration,
+     * and <code>{"discardLateChanges": true}</code> removes it without waiting for late changes.
      *
      * @throws IllegalArgumentException with the reason
      */
@@ -39,7 +41,12 @@ final class MigrationJson {
         }
         try {
             JsonObject migration = object(body, "migration");
-            return migration == null ? MigrationChange.REMOVAL : new MigrationChange(spec(migration));
+            if (migration == null) {
+                return MigrationChange.DEFERRED_REMOVAL;
+            }
+            return migration.equals(JsonObject.of(MigrationState.DISCARD_LATE_CHANGES, true))
+                    ? MigrationChange.REMOVAL
+                    : new MigrationChange(spec(migration));
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException("migration: " + invalid.getMessage(), invalid);
         }

@@ -49,6 +49,7 @@ record MigrationStates(Migration migration, MigrationProgress progress, Optional
         return new MigrationState(
                 AdminJson.tree(out -> MigrationJson.write(out, migration.spec())),
                 migration.withdrawn() || migration.stage() == Migration.Stage.ENDING,
+                migration.awaitsLateChanges(),
                 phase.shown(),
                 !migration.isWriteProtected() && phase == MigrationProgress.Phase.CUT_OVER,
                 migration.isRunnable() && phase == progress.phase() ? progress.message() : null,

@@ -147,10 +147,7 @@ public final class ReplicatedTables implements Tables {
 
     @Override
     public Tables migratedAs(MigrationChange changeOrNull) {
-        // Before that version there is no migration to remove.
-        boolean isMoot =
-                MigrationChange.REMOVAL.equals(changeOrNull) && !current().supports(PoolFeature.MIGRATION);
-        return new ReplicatedTables(this, attempt, scaling, vectorMemoryCheck, pinned, isMoot ? null : changeOrNull);
+        return new ReplicatedTables(this, attempt, scaling, vectorMemoryCheck, pinned, changeOrNull);
     }
 
     @Override
@@ -300,7 +297,7 @@ public final class ReplicatedTables implements Tables {
                 resource,
                 id,
                 identity.epochMillis().getAsLong(),
-                migration);
+                UpgradeGate.readable(migration, present, current().poolVersion()));
     }
 
     /**

@@ -3,8 +3,11 @@ package dev.tepui.storage.pool.catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
+import dev.tepui.storage.model.migration.Migration;
+import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.StreamSink;
+import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableChange.IndexChange;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -29,6 +32,21 @@ final class UpgradeGate {
                         ? new Reply.Rejected(Kind.BACKUPS_UNAVAILABLE, feature.rejection() + ". Please retry later")
                         : new Reply.Rejected(Kind.VALIDATION, feature.rejection()))
                 .orElse(null);
+    }
+
+    /**
+     * Returns a removal of a migration as all members can apply it, and any other change as it is. Null leaves the
+     * migration unchanged, so the operator retries the removal until the pool can defer it.
+     */
+    static MigrationChange readable(MigrationChange changeOrNull, Table presentOrNull, int poolVersion) {
+        if (changeOrNull == null
+                || changeOrNull.spec() != null
+                || PoolFeature.DEFERRED_MIGRATION_END.isIn(poolVersion)) {
+            return changeOrNull;
+        }
+        Migration present = presentOrNull == null ? null : presentOrNull.migration();
+        boolean isKept = present == null || changeOrNull.isDeferred() && present.stage() == Migration.Stage.OPEN;
+        return isKept ? null : MigrationChange.REMOVAL;
     }
 
     private static boolean uses(Command command, PoolFeature feature) {

@@ -48,6 +48,11 @@ public final class MigrationSession {
         return table.migration().epoch();
     }
 
+    /** The current pool version. */
+    public int poolVersion() {
+        return migrations.tables().current().poolVersion();
+    }
+
     /** The checkpoint as it was when the migration was claimed. */
     public MigrationCheckpoint checkpoint() {
         return checkpoint;
@@ -91,6 +96,11 @@ public final class MigrationSession {
     public CompletionStage<Void> cutOver(long nowMillis) {
         boolean marks = migrations.tables().current().supports(PoolFeature.CUTOVER_TRACKING);
         return advance(marks ? MigrationAction.CUT_OVER_WITH_MARKS : MigrationAction.CUT_OVER, 0, nowMillis);
+    }
+
+    /** Ends a migration that has been removed after its cutover, and this session with it. */
+    public CompletionStage<Void> end() {
+        return advance(MigrationAction.END, 0, 0);
     }
 
     /** Whether a rollback has closed the table in every group, and the source has received all its changes. */

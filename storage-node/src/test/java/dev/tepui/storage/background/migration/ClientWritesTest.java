@@ -32,6 +32,18 @@ class ClientWritesTest {
     }
 
     @Test
+    void shouldJudgeADeletionByThePreviousChangeOfItsItem() throws InterruptedException {
+        SourceChange insert = new SourceChange(TestItems.key(1), TestItems.item(1, "new"), NOW_SECONDS * 1_000, false);
+        SourceChange shorten =
+                new SourceChange(TestItems.key(2), expiringAt(2, NOW_SECONDS - 9), NOW_SECONDS * 1_000, false);
+        SourceChange expired = deletionOf(expiringAt(2, NOW_SECONDS + 60));
+
+        assertThat(new ClientWrites(target, TestItems.KEYS, "expires")
+                        .among(List.of(insert, shorten, deletion(1, false), expired)))
+                .containsExactly(insert, shorten, deletion(1, false));
+    }
+
+    @Test
     void shouldRecognizeExpiriesThatAnotherRegionReplicated() throws InterruptedException {
         SourceChange expired = deletionOf(expiringAt(1, NOW_SECONDS - 60));
         SourceChange live = deletionOf(expiringAt(2, NOW_SECONDS + 60));
@@ -40,8 +52,9 @@ class ClientWritesTest {
         SourceChange put = new SourceChange(TestItems.key(5), expiringAt(5, 1), NOW_SECONDS * 1_000, false);
         List<SourceChange> changes = List.of(expired, put, live, deletion(6, true), absent, permanent);
 
-        assertThat(new ClientWrites(target, "expires").among(changes)).containsExactly(put, live, permanent);
-        assertThat(new ClientWrites(target, null).among(changes))
+        assertThat(new ClientWrites(target, TestItems.KEYS, "expires").among(changes))
+                .containsExactly(put, live, permanent);
+        assertThat(new ClientWrites(target, TestItems.KEYS, null).among(changes))
                 .as("without a TTL attribute, only the marker counts")
                 .containsExactly(expired, put, live, absent, permanent);
     }

@@ -7,6 +7,7 @@ import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceExport;
 import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.property.Seed;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -191,6 +193,34 @@ class CopyAndVerificationTest {
 
         assertThat(tables.target).isEqualTo(tables.source);
         assertThat(result.differences()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldLookUpOnlyTheExtraItemWhereverItResumes() {
+        SimulatedTables tables = tables(false);
+        tables.target.putAll(tables.source);
+        Set<RunnerState.Verification> checkpoints = ConcurrentHashMap.newKeySet();
+        tables.target.put(ITEMS, TestItems.item(ITEMS, "extra"));
+        try (Workers workers = workers(tables)) {
+            var run =
+                    new VerificationRun(tables.transfer(1, () -> {}), workers, RunnerState.Verification.start(null, 3));
+            tables.onScan = () -> checkpoints.add(run.progress());
+            run.start();
+            followUntil(tables, () -> run.progress().target().done());
+        }
+        tables.onScan = () -> {};
+
+        assertThat(checkpoints).hasSizeGreaterThan(5);
+        for (RunnerState.Verification checkpoint : checkpoints) {
+            tables.target.put(ITEMS, TestItems.item(ITEMS, "extra"));
+            int keysBefore = tables.keysRead();
+            Bytes stored = RunnerStateCodec.encode(RunnerState.START.withVerification(checkpoint));
+
+            verify(tables, RunnerStateCodec.decode(stored).verification());
+
+            assertThat(tables.keysRead() - keysBefore).isEqualTo(1);
+            assertThat(tables.target).isEqualTo(tables.source);
+        }
     }
 
     @Test

@@ -39,6 +39,9 @@ final class SimulatedTables implements SourceTable, LocalScheduler {
     /** Sees each item that is written to either table through its port, and can reject it. */
     volatile Consumer<Item> onPut = item -> {};
 
+    /** Runs before a page of either table is read. */
+    volatile Runnable onScan = () -> {};
+
     private final Map<Integer, MigrationVersion> versions = new HashMap<>();
     private final List<SourceChange> unapplied = new ArrayList<>();
     private final RandomGenerator random;
@@ -104,6 +107,7 @@ final class SimulatedTables implements SourceTable, LocalScheduler {
 
     @Override
     public synchronized Page scan(int segment, int totalSegments, Item afterKey, int limit) {
+        onScan.run();
         int most = isDisturbed ? Math.min(limit, 1 + random.nextInt(10)) : limit;
         List<Item> items = source.tailMap(afterKey == null ? -1 : TestItems.id(afterKey), false).values().stream()
                 .filter(item -> TestItems.id(item) % totalSegments == segment)
@@ -151,6 +155,7 @@ final class SimulatedTables implements SourceTable, LocalScheduler {
 
         @Override
         public TargetItems.Page scan(Bytes after) {
+            onScan.run();
             synchronized (SimulatedTables.this) {
                 List<Item> items =
                         target

@@ -64,6 +64,10 @@ final class MigrationMessages {
         all.put("request-declare-migrating-table", request(declare));
         all.put("request-remove-migration", request(new Command.DeclareScaledTable(remove, List.of())));
         all.put(
+                "request-defer-migration-removal",
+                request(new Command.DeclareTable(
+                        PLAIN, null, "a-resource", "an-id", MILLIS, MigrationChange.DEFERRED_REMOVAL)));
+        all.put(
                 "request-gate-table",
                 request(new Command.GateTable(new Command.CaptureTable(7, 3, List.of(), null), gate, true)));
         all.put("request-migrate-items", request(new Command.MigrateItems(7, 300, items, null)));

@@ -21,6 +21,7 @@ import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Generations;
@@ -192,6 +193,51 @@ class MigrationLifeCycleTest {
         assertThat(storedCheckpoint(table.number())).isEqualTo(MigrationCheckpoint.NONE);
         assertThatThrownBy(() -> pool.write(session, MigrationWrite.put(item("a", "late"), 2)))
                 .isInstanceOf(MigrationFencedException.class);
+    }
+
+    private MigrationSession removeAfterTheCutover() {
+        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.DEFERRED_MIGRATION_END.since()));
+        cutOver(true);
+        pool.declare(MigrationChange.DEFERRED_REMOVAL);
+        return pool.claim();
+    }
+
+    @Test
+    void shouldLetOnlyTheCurrentRunnerEndAMigrationThatIsStillRemoved() {
+        MigrationSession former = removeAfterTheCutover();
+        MigrationSession current = pool.claim();
+        assertThatThrownBy(() -> pool.await(former.end())).isInstanceOf(MigrationFencedException.class);
+        pool.declare(migration(Primary.TARGET, true));
+        assertThatThrownBy(() -> pool.await(current.end())).isInstanceOf(MigrationFencedException.class);
+
+        pool.declare(MigrationChange.DEFERRED_REMOVAL);
+        pool.await(current.end());
+
+        assertThat(problem()).isNull();
+        pool.settle();
+        assertThat(pool.table().migration()).isNull();
+    }
+
+    @Test
+    void shouldKeepADeferredRemovalAcrossAForcedRecovery() {
+        removeAfterTheCutover();
+
+        recover();
+
+        assertThat(pool.table().migration().awaitsLateChanges()).isTrue();
+        assertThat(isOpen()).isTrue();
+    }
+
+    @Test
+    void shouldOpenARemovedMigrationWhoseEndTheCatalogueHasLost() {
+        Table table = removeAfterTheCutover().table();
+        pool.apply(0, new Command.CaptureTable(table.number(), table.consumers().version() + 1, List.of(), null));
+        recover();
+        assertThat(problem()).isEqualTo("RecoveryNeedsDecision");
+
+        pool.declare(MigrationChange.DEFERRED_REMOVAL);
+
+        assertThat(pool.table().migration()).isNull();
     }
 
     @Test

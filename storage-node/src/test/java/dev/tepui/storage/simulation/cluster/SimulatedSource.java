@@ -25,6 +25,8 @@ public final class SimulatedSource implements SourceTable {
     private final Disturbance disturbance;
     private final SortedMap<String, Item> items = new TreeMap<>();
     private final List<SourceChange> changes = new ArrayList<>();
+    private int visibleMax = Integer.MAX_VALUE;
+    private boolean isDeleted;
 
     SimulatedSource(EventLoop loop) {
         this.loop = loop;
@@ -43,6 +45,26 @@ public final class SimulatedSource implements SourceTable {
                 valueOrNull == null
                         ? null
                         : new Item(Map.of("pk", new AttributeValue.S(key), "v", new AttributeValue.S(valueOrNull))));
+    }
+
+    /** Deletes an item as the source's time to live does. */
+    public void expire(String key) {
+        items.remove(key);
+        changes.add(new SourceChange(keyItem(key), null, loop.main().epochMillis(), true));
+    }
+
+    /** Hides all further records, so that the stream seems to be at its tip. */
+    public void withholdRecords() {
+        visibleMax = changes.size();
+    }
+
+    public void releaseRecords() {
+        visibleMax = Integer.MAX_VALUE;
+    }
+
+    /** Deletes the table and its stream. */
+    public void delete() {
+        isDeleted = true;
     }
 
     /** Returns the attribute {@code v} of each item. */
@@ -67,6 +89,9 @@ public final class SimulatedSource implements SourceTable {
 
     @Override
     public Description describe() {
+        if (isDeleted) {
+            throw new SourceException(SourceException.Kind.NOT_FOUND, "The source does not exist.");
+        }
         return disturbance.call(() ->
                 new Description("arn", "source-id", List.of(new KeyAttribute("pk", "S")), items.size(), 0, "stream"));
     }
@@ -107,7 +132,7 @@ public final class SimulatedSource implements SourceTable {
 
     @Override
     public StreamFollower followFromNow() {
-        return disturbance.call(() -> new Follower(changes.size()));
+        return disturbance.call(() -> new Follower(tip()));
     }
 
     @Override
@@ -125,6 +150,10 @@ public final class SimulatedSource implements SourceTable {
         // It has no connections.
     }
 
+    private int tip() {
+        return Math.min(changes.size(), visibleMax);
+    }
+
     private final class Follower implements StreamFollower {
         private int position;
         private long caughtUpMillis;
@@ -135,10 +164,13 @@ public final class SimulatedSource implements SourceTable {
 
         @Override
         public Batch poll(long waitMillis) throws InterruptedException {
-            Stages.await(loop.current().after(position < changes.size() ? 1 : waitMillis));
+            if (isDeleted) {
+                throw new SourceException(SourceException.Kind.STREAM_GAP, "The stream no longer exists.");
+            }
+            Stages.await(loop.current().after(position < tip() ? 1 : waitMillis));
             long now = loop.main().epochMillis();
-            int end = Math.min(changes.size(), position + PAGE_ITEMS_MAX);
-            boolean isAtTip = end == changes.size();
+            int end = Math.min(tip(), position + PAGE_ITEMS_MAX);
+            boolean isAtTip = end == tip();
             try {
                 disturbance.travel();
             } catch (SourceException failure) {

@@ -89,6 +89,9 @@ final class MigrationDeclarations {
         if (change == null) {
             return present;
         }
+        if (change.isDeferred()) {
+            return present.removedAfterLateChanges();
+        }
         return change.spec() == null ? present.removed() : present.declared(change.spec());
     }
 

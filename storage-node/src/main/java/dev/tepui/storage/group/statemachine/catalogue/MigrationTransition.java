@@ -67,6 +67,7 @@ public record MigrationTransition(CatalogueRecords records) {
                 isRunner && isCurrent && stage == Stage.ROLLING_BACK
                         ? table.withMigration(migration.in(Stage.INBOUND))
                         : null;
+            case END -> isRunner && migration.awaitsLateChanges() ? table.withMigration(migration.removed()) : null;
             case BEGIN -> isChecked ? table.withMigration(migration.in(Stage.INBOUND)) : null;
             case ABANDON -> isChecked ? table.withMigration(migration.in(Stage.ENDING)) : null;
             case RESUME, HALT ->
