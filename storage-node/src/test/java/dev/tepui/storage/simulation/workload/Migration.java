@@ -14,9 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Migrates a table while its source is written, cuts over, writes the table and rolls back, again and again. */
+/**
+ * Migrates a table with TTL while its source is written, cuts over, writes the table and rolls back, again and again.
+ * The last records of the source often arrive after the cutover.
+ */
 final class Migration implements Workload {
     private static final String TABLE = "migrated";
+    private static final String EXPIRY = "'TimeToLiveSpecification': {'Enabled': true, 'AttributeName': 'expires'}";
     private static final int KEYS = 20;
 
     private final Scenario scenario;
@@ -37,19 +41,32 @@ final class Migration implements Workload {
                 writeSource();
                 return phase().equals("Following");
             });
+            boolean isLate = scenario.loop.chance(0.5);
+            if (isLate) {
+                source.withholdRecords();
+            }
             IntStream.range(0, scenario.loop.random().nextInt(KEYS)).forEach(each -> writeSource());
             SortedMap<String, String> expected = source.values();
             switchTo("Target", "CutOver");
-            assertThat(values()).as("the table at the cutover").isEqualTo(expected);
+            if (!isLate) {
+                assertThat(values()).as("the table at the cutover").isEqualTo(expected);
+            }
             Set<String> unknown = writeTable(expected);
+            expected.keySet().removeAll(unknown);
+            source.releaseRecords();
+            scenario.world.await("the late changes", () -> without(unknown, values()), expected::equals);
             switchTo("Source", "Following");
             assertThat(source.values()).as("the source after the rollback").isEqualTo(values());
-            SortedMap<String, String> found = source.values();
-            found.keySet().removeAll(unknown);
-            expected.keySet().removeAll(unknown);
-            assertThat(found).as("the acknowledged writes after the rollback").isEqualTo(expected);
+            assertThat(without(unknown, source.values()))
+                    .as("the acknowledged writes after the rollback")
+                    .isEqualTo(expected);
             scenario.loop.reach(Situation.MIGRATION_ROLLED_BACK);
         });
+    }
+
+    private static Map<String, String> without(Set<String> keys, Map<String, String> values) {
+        values.keySet().removeAll(keys);
+        return values;
     }
 
     private String anyKey() {
@@ -61,7 +78,11 @@ final class Migration implements Workload {
     }
 
     private void writeSource() {
-        source.set(anyKey(), anyValueOrNull());
+        if (scenario.loop.chance(0.1)) {
+            source.expire(anyKey());
+        } else {
+            source.set(anyKey(), anyValueOrNull());
+        }
     }
 
     /** Returns the keys of the writes with an unknown outcome. */
@@ -104,7 +125,7 @@ final class Migration implements Workload {
         String declaration = """
                 {'resource': 'migrated', 'definition': {%s}, 'migration': {'reverseReplication': true, \
                 'source': {'tableName': 'source', 'region': 'us-west-2'}, 'primary': '%s'}}\
-                """.formatted(new NewTable(TABLE), primary);
+                """.formatted(new NewTable(TABLE).with(EXPIRY), primary);
         scenario.pool
                 .change("PUT", "/v1/tables/" + TABLE, declaration.replace('\'', '"'))
                 .expecting();
