@@ -98,6 +98,9 @@ public final class TableAccess {
 
     /** The rules for items that are written now, which depend on the pool version. */
     public ItemRules rules() {
+        if (poolVersion.supports(PoolFeature.BOUNDED_ENTRIES)) {
+            return ItemRules.BOUNDED;
+        }
         return poolVersion.supports(PoolFeature.SERVICE_ITEM_RULES) ? ItemRules.SERVICE : ItemRules.FIRST;
     }
 

@@ -5,6 +5,8 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.admission.Costs;
@@ -18,9 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records a group's existing items in its change log for one consumer, one page at a time. */
-record Backfill(Groups groups, BackgroundBudget budget, Table table, int group, ChangeConsumer consumer) {
+record Backfill(
+        Groups groups, BackgroundBudget budget, Table table, int group, ChangeConsumer consumer, PoolVersion version) {
     private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
     private static final int ITEMS_MAX = 1_000;
+
+    private static final int RECORDED_MAX_BYTES = 2 << 20;
 
     /** An item costs as much as this many bytes. */
     private static final int ITEM_BYTES = 256;
@@ -80,7 +85,9 @@ record Backfill(Groups groups, BackgroundBudget budget, Table table, int group, 
     }
 
     private CompletionStage<Boolean> record(Bytes after, List<Bytes> places, Bytes through) {
-        Command record = new Command.RecordItems(table.number(), consumer.capture(), after, places, through);
+        int maxBytes =
+                version.supports(PoolFeature.BOUNDED_ENTRIES) ? RECORDED_MAX_BYTES : Command.RecordItems.UNLIMITED;
+        Command record = new Command.RecordItems(table.number(), consumer.capture(), after, places, through, maxBytes);
         return groups.write(group, record).thenAccept(Delivery::check).thenApply(recorded -> true);
     }
 }

@@ -166,7 +166,8 @@ public final class DeliveryScheduler implements Worker {
 
     private Delivery begin(Table table, Leadership term, ChangeConsumer consumer) {
         parts.observer().begun(table.name(), consumer);
-        return new Delivery(parts, table, term, consumer);
+        return new Delivery(
+                parts, table, term, consumer, () -> scope.catalogue().get().poolVersion());
     }
 
     private void replace(Map<TableGroup, List<Delivery>> after) {

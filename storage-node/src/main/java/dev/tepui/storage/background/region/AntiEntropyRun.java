@@ -52,6 +52,9 @@ final class AntiEntropyRun {
     private static final Logger LOG = LoggerFactory.getLogger(AntiEntropyRun.class);
     private static final int BATCH_ITEMS = 2_000;
 
+    /** A group reads each item that it sends again, and the items may be large. */
+    private static final int ENTRY_ITEMS_MAX = 100;
+
     /** The maximum clock skew between the nodes of a pool. */
     private static final long SKEW_MILLIS = 5_000;
 
@@ -271,7 +274,10 @@ final class AntiEntropyRun {
 
     private void repeat(int group, List<StampedPlace> items) {
         List<Bytes> again = items.stream().map(StampedPlace::place).toList();
-        parts.waiting().await(places.write(group, new Command.RepeatItems(table.number(), again)));
+        for (int from = 0; from < again.size(); from += ENTRY_ITEMS_MAX) {
+            List<Bytes> part = again.subList(from, Math.min(again.size(), from + ENTRY_ITEMS_MAX));
+            parts.waiting().await(places.write(group, new Command.RepeatItems(table.number(), part)));
+        }
     }
 
     private Differences differences(TableReplica other, List<LocatedItem> items) {

@@ -39,6 +39,9 @@ public final class InboundItemRouter {
     public record Parts(
             Groups groups, Supplier<Catalogue> catalogue, Supplier<OptionalLong> poolMillis, RegionObserver observer) {}
 
+    /** A tiny version can replace a large item, which the group copies into a change record. */
+    private static final int ENTRY_ITEMS_MAX = 50;
+
     private final Parts parts;
 
     public InboundItemRouter(Parts parts) {
@@ -113,14 +116,18 @@ public final class InboundItemRouter {
                         place -> layout.groupOf(items.get(place).hash())));
         CompletionStage<Tally> sum = CompletableFuture.completedFuture(Tally.NOTHING);
         for (Map.Entry<Integer, List<Integer>> part : byGroup.entrySet()) {
-            List<Integer> its = part.getValue();
-            Command command = new Command.ReplicateItems(
-                    table.number(),
-                    its.stream().map(items::get).toList(),
-                    // No item collection limit: a write that another region has accepted is never rejected here.
-                    LocalIndexes.of(table, Long.MAX_VALUE));
-            sum = sum.thenCombine(
-                    parts.groups().write(part.getKey(), command), (tally, reply) -> tally.plus(Tally.of(reply, its)));
+            List<Integer> all = part.getValue();
+            for (int from = 0; from < all.size(); from += ENTRY_ITEMS_MAX) {
+                List<Integer> its = all.subList(from, Math.min(all.size(), from + ENTRY_ITEMS_MAX));
+                Command command = new Command.ReplicateItems(
+                        table.number(),
+                        its.stream().map(items::get).toList(),
+                        // No item collection limit: a write that another region has accepted is never rejected here.
+                        LocalIndexes.of(table, Long.MAX_VALUE));
+                sum = sum.thenCombine(
+                        parts.groups().write(part.getKey(), command),
+                        (tally, reply) -> tally.plus(Tally.of(reply, its)));
+            }
         }
         return sum.thenCompose(tally -> tally.moved().isEmpty()
                 ? CompletableFuture.completedFuture(tally.outcome())

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.consensus;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 /**
  * The replicated state machine of a group. The consensus engine calls it on every replica with the same commands in the
@@ -41,11 +42,29 @@ public interface StateMachine {
     default void lead(long term) {}
 
     /**
-     * Applies entries in order and returns one reply per entry. Entries at or below {@link #applied} are replays after
-     * a restart; they are skipped with an empty reply, for which no caller waits. Indexes may have gaps for the
-     * engine's own entries. Throws only if this replica must stop (disk failure, broken invariant).
+     * Applies the first entries in order, at least one and as many as fit into a bounded amount of memory, and returns
+     * one reply for each of them. Entries at or below {@link #applied} are replays after a restart; they are skipped
+     * with an empty reply, for which no caller waits. Indexes may have gaps for the engine's own entries. Throws only
+     * if this replica must stop (disk failure, broken invariant).
      */
     List<byte[]> apply(List<Entry> entries);
+
+    /**
+     * Applies all entries. Passes each reply, with the entry's offset in the list, as soon as readers see the entry.
+     */
+    default void applyAll(List<Entry> entries, ObjIntConsumer<byte[]> replies) {
+        int next = 0;
+        while (next < entries.size()) {
+            for (byte[] reply : apply(entries.subList(next, entries.size()))) {
+                replies.accept(reply, next++);
+            }
+        }
+    }
+
+    /** Applies all entries and discards their replies. */
+    default void applyAll(List<Entry> entries) {
+        applyAll(entries, (reply, offset) -> {});
+    }
 
     /**
      * Returns whether a replica without state may apply the whole log from its first entry. Otherwise it must start

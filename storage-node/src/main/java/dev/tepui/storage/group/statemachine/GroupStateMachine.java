@@ -46,6 +46,10 @@ import java.util.function.IntConsumer;
  */
 public final class GroupStateMachine implements StateMachine {
     private static final byte[] NOTHING = new byte[0];
+
+    /** A batch ends when its writes and replies reach this size. They can be far larger than its commands. */
+    private static final int EFFECTS_MAX_BYTES = 1 << 20;
+
     private static final long OWN_VECTOR_BYTES = 64 << 20;
     private static final Catalogue NO_TABLES = new Catalogue(0, Collections.emptySortedMap());
 
@@ -145,6 +149,7 @@ public final class GroupStateMachine implements StateMachine {
         Overlay overlay = new Overlay(cached);
         List<byte[]> replies = new ArrayList<>(entries.size());
         Position last = applied;
+        long replyBytes = 0;
         for (Entry entry : entries) {
             if (entry.index() <= last.index()) {
                 if (entry.index() > applied.index()) {
@@ -167,13 +172,18 @@ public final class GroupStateMachine implements StateMachine {
                 } else if (request.command() instanceof Command.PrepareSplit prepare && !shard.isCatalogue()) {
                     replies.add(CommandCodec.encode(prepareSplit(prepare)));
                 } else {
-                    Overlay state = overlay;
-                    PointView before = (family, key) -> use.admit(state.get(family, key));
+                    PointView before = new PermittedView(overlay, use);
                     Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), before);
                     overlay.add(result.writes());
                     replies.add(CommandCodec.encode(result.reply()));
                 }
                 last = position;
+                replyBytes += replies.getLast().length;
+                if (overlay.addedBytes() + replyBytes >= EFFECTS_MAX_BYTES) {
+                    // The entry's permits also cover the copy that the store makes.
+                    save(overlay, last);
+                    break;
+                }
             }
         }
         if (last != applied) {

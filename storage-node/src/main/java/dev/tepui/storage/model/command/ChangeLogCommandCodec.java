@@ -36,14 +36,18 @@ final class ChangeLogCommandCodec {
                         .putInt(table)
                         .putString(capture)
                         .putString(reason);
-            case Command.RecordItems(var table, var capture, var after, var places, var through) -> {
-                CommandKind.RECORD_ITEMS
+            case Command.RecordItems(var table, var capture, var after, var places, var through, var maxBytes) -> {
+                boolean isLimited = maxBytes != Command.RecordItems.UNLIMITED;
+                (isLimited ? CommandKind.RECORD_ITEMS_UP_TO : CommandKind.RECORD_ITEMS)
                         .put(out)
                         .putInt(table)
                         .putString(capture)
                         .putBytes(after.array());
                 CommandCodec.putAll(out, places);
                 out.putOptional(through);
+                if (isLimited) {
+                    out.putVarint(maxBytes);
+                }
             }
             case Command.ChangeIndex(var index, var source, var upTo, var changes) -> {
                 ChangeCodec.putPosition(
@@ -61,13 +65,14 @@ final class ChangeLogCommandCodec {
             case TRIM_CHANGES -> new Command.TrimChanges(in.getInt(), ChangeCodec.getPosition(in));
             case PASS_CHANGES -> new Command.PassChanges(in.getInt(), in.getString(), ChangeCodec.getPosition(in));
             case NOTE_FAILURE -> new Command.NoteFailure(in.getInt(), in.getString(), in.getString());
-            case RECORD_ITEMS ->
+            case RECORD_ITEMS, RECORD_ITEMS_UP_TO ->
                 new Command.RecordItems(
                         in.getInt(),
                         in.getString(),
                         new Bytes(in.getBytes()),
                         CommandCodec.getAll(in),
-                        in.getOptional());
+                        in.getOptional(),
+                        kind == CommandKind.RECORD_ITEMS ? Command.RecordItems.UNLIMITED : CommandCodec.getCount(in));
             case CHANGE_INDEX ->
                 new Command.ChangeIndex(
                         in.getInt(),

@@ -59,9 +59,19 @@ public sealed interface ChangeLogCommands permits Command {
      *     duplicate and changes nothing
      * @param places the items' positions (hash and key), in order; some items may have been deleted since
      * @param through the position up to which {@code places} is complete; null if nothing follows
+     * @param maxBytes the page ends early when its items reach this size, because they may have grown since it was read
      */
-    record RecordItems(int table, String capture, Bytes after, List<Bytes> places, Bytes through)
-            implements OfChangeLog {}
+    record RecordItems(int table, String capture, Bytes after, List<Bytes> places, Bytes through, int maxBytes)
+            implements OfChangeLog {
+
+        /** The only size before pool version 14. */
+        public static final int UNLIMITED = Integer.MAX_VALUE;
+
+        /** For a page that never ends early. */
+        public RecordItems(int table, String capture, Bytes after, List<Bytes> places, Bytes through) {
+            this(table, capture, after, places, through, UNLIMITED);
+        }
+    }
 
     /**
      * Applies item changes from another group to this group's entries of a global secondary index.

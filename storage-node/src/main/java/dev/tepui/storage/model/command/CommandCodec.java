@@ -77,9 +77,9 @@ public final class CommandCodec {
 
     static Command get(CommandKind kind, BinaryReader in) {
         return switch (kind) {
-            case PUT_ITEM, DELETE_ITEM, UPDATE_ITEM, CHECK_ITEM, SERVICE_RULES -> ItemCommandCodec.get(kind, in);
-            case WRITE_ITEMS ->
-                new Command.WriteItems(in.getList(each -> ItemCommandCodec.get(CommandKind.get(each), each)));
+            case PUT_ITEM, DELETE_ITEM, UPDATE_ITEM, CHECK_ITEM, SERVICE_RULES, BOUNDED_RULES ->
+                ItemCommandCodec.get(kind, in);
+            case WRITE_ITEMS -> new Command.WriteItems(TransactionCodec.getActions(in));
             case PREPARE_TRANSACTION,
                     COMMIT_TRANSACTION,
                     FINISH_TRANSACTION,
@@ -121,6 +121,7 @@ public final class CommandCodec {
                     PASS_CHANGES,
                     NOTE_FAILURE,
                     RECORD_ITEMS,
+                    RECORD_ITEMS_UP_TO,
                     CHANGE_INDEX,
                     DROP_TABLE,
                     CAPTURE_GLOBAL_TABLE -> ChangeLogCommandCodec.get(kind, in);

@@ -54,6 +54,10 @@ enum CommandKind {
     WRITE_ITEMS(41),
     /** The hash and key of the preceding item, then the fields of {@link #INDEX_EXPIRIES}. */
     INDEX_EXPIRIES_AFTER(42),
+    /** As {@link #SERVICE_RULES}, for the rules that also limit transactions. */
+    BOUNDED_RULES(43),
+    /** The fields of {@link #RECORD_ITEMS}, then the maximum size of the items as a varint. */
+    RECORD_ITEMS_UP_TO(44),
     MARK_TIME(50),
     NOTE_ARCHIVED(51),
     LOAD_ITEMS(52),

@@ -18,6 +18,8 @@ final class ItemCommandCodec {
     static void put(BinaryWriter out, Command.OfItem command) {
         if (command.write().rules() == ItemRules.SERVICE) {
             CommandKind.SERVICE_RULES.put(out);
+        } else if (command.write().rules() == ItemRules.BOUNDED) {
+            CommandKind.BOUNDED_RULES.put(out);
         }
         switch (command) {
             case Command.PutItem(var write, var item) -> {
@@ -40,9 +42,11 @@ final class ItemCommandCodec {
 
     /** Decodes a command whose kind has already been read. */
     static Command.OfItem get(CommandKind kind, BinaryReader in) {
-        return kind == CommandKind.SERVICE_RULES
-                ? get(CommandKind.get(in), in, ItemRules.SERVICE)
-                : get(kind, in, ItemRules.FIRST);
+        return switch (kind) {
+            case SERVICE_RULES -> get(CommandKind.get(in), in, ItemRules.SERVICE);
+            case BOUNDED_RULES -> get(CommandKind.get(in), in, ItemRules.BOUNDED);
+            default -> get(kind, in, ItemRules.FIRST);
+        };
     }
 
     private static Command.OfItem get(CommandKind kind, BinaryReader in, ItemRules rules) {

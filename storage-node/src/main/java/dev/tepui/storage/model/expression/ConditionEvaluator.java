@@ -3,12 +3,16 @@ package dev.tepui.storage.model.expression;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import java.math.BigDecimal;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Evaluates a condition against an item. Pure. */
 public final class ConditionEvaluator {
     private final Map<String, AttributeValue> item;
+
+    /** A condition can compare the same two large collections about 2,000 times. Null until it compares any. */
+    private Map<AttributeValue, Map<AttributeValue, Boolean>> compared;
 
     private ConditionEvaluator(Map<String, AttributeValue> item) {
         this.item = item;
@@ -40,17 +44,28 @@ public final class ConditionEvaluator {
     }
 
     /** The operands may be null. */
-    private static boolean compare(AttributeValue left, Condition.Comparator comparator, AttributeValue right) {
+    private boolean compare(AttributeValue left, Condition.Comparator comparator, AttributeValue right) {
         boolean present = left != null && right != null;
         return switch (comparator) {
-            case EQUAL -> present && Comparison.equal(left, right);
-            case NOT_EQUAL -> !present || !Comparison.equal(left, right);
+            case EQUAL -> present && equal(left, right);
+            case NOT_EQUAL -> !present || !equal(left, right);
             case LESS -> present && Comparison.comparable(left, right) && Comparison.compare(left, right) < 0;
             case LESS_OR_EQUAL -> present && Comparison.comparable(left, right) && Comparison.compare(left, right) <= 0;
             case GREATER -> present && Comparison.comparable(left, right) && Comparison.compare(left, right) > 0;
             case GREATER_OR_EQUAL ->
                 present && Comparison.comparable(left, right) && Comparison.compare(left, right) >= 0;
         };
+    }
+
+    private boolean equal(AttributeValue left, AttributeValue right) {
+        if (Comparison.comparable(left, right)) {
+            return Comparison.equal(left, right);
+        }
+        if (compared == null) {
+            compared = new IdentityHashMap<>(2);
+        }
+        return compared.computeIfAbsent(left, first -> new IdentityHashMap<>(2))
+                .computeIfAbsent(right, second -> Comparison.equal(left, right));
     }
 
     private boolean in(AttributeValue value, List<Operand> candidates) {
@@ -101,9 +116,11 @@ public final class ConditionEvaluator {
     private static boolean contains(AttributeValue value, AttributeValue part) {
         return switch (value) {
             case AttributeValue.S(String text) ->
-                part instanceof AttributeValue.S(String inner) && text.contains(inner);
+                part instanceof AttributeValue.S(String inner) && Substrings.contains(text, inner);
             case AttributeValue.B(Bytes bytes) ->
-                part instanceof AttributeValue.B(Bytes inner) && inner.array().length > 0 && bytes.contains(inner);
+                part instanceof AttributeValue.B(Bytes inner)
+                        && inner.array().length > 0
+                        && Substrings.contains(bytes, inner);
             case AttributeValue.SS(var texts) -> part instanceof AttributeValue.S(String text) && texts.contains(text);
             case AttributeValue.NS(var numbers) ->
                 part instanceof AttributeValue.N(BigDecimal number) && numbers.contains(number);

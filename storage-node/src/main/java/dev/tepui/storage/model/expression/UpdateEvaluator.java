@@ -8,6 +8,7 @@ import dev.tepui.storage.model.item.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Applies an update to an item. Pure. */
+/**
+ * Applies an update to an item. Pure. A short update can copy a large value hundreds of times, so each value is
+ * measured once, and nothing is copied that no item could hold.
+ */
 public final class UpdateEvaluator {
     private static final String WRONG_TYPE = "An operand in the update expression has an incorrect data type";
     private static final String WRONG_TYPE_LEGACY = "Type mismatch for attribute to update";
@@ -28,6 +32,13 @@ public final class UpdateEvaluator {
     /** The item before the update, from which all values are computed. */
     private final Map<String, AttributeValue> item;
 
+    private final Map<AttributeValue, MeasuredValue> measured = new IdentityHashMap<>(4);
+
+    /**
+     * A lower bound of the size of the values that have been set. Actions never overlap, so the result has them all.
+     */
+    private long setBytes;
+
     private UpdateEvaluator(List<Update.Action> actions, Map<String, AttributeValue> item) {
         this.actions = actions;
         this.item = item;
@@ -36,12 +47,19 @@ public final class UpdateEvaluator {
     /**
      * The item after the update, in a new map; the given one is not changed.
      *
-     * @throws ExpressionException with DynamoDB's text when the update does not fit the item
+     * @throws ExpressionException with DynamoDB's text when the update does not fit the item, or when the result is far
+     *     too large. The caller checks the exact size
      */
     public static Map<String, AttributeValue> apply(Update update, Map<String, AttributeValue> item) {
         try {
-            return new UpdateEvaluator(update.actions(), item)
-                    .entries(item, 0, update.actions().size(), 0);
+            UpdateEvaluator evaluator = new UpdateEvaluator(update.actions(), item);
+            Map<String, AttributeValue> after =
+                    evaluator.entries(item, 0, update.actions().size(), 0);
+            // The errors of all actions take precedence.
+            if (evaluator.setBytes > ItemSize.ITEM_MAX_BYTES) {
+                throw new ExpressionException(ItemSize.UPDATE_TOO_LARGE);
+            }
+            return after;
         } catch (InvalidNumberException problem) {
             throw new ExpressionException(problem.getMessage());
         }
@@ -116,9 +134,12 @@ public final class UpdateEvaluator {
     private AttributeValue result(Update.Action action, AttributeValue before) {
         return switch (action) {
             case Update.Set(var path, var operand) -> {
-                AttributeValue value = value(operand);
-                checkNesting(value, path.steps().size());
-                yield value;
+                MeasuredValue set = value(operand);
+                if (set.levels() > 0 && path.steps().size() + set.levels() > ItemSize.NESTING_MAX) {
+                    throw new ExpressionException(ItemSize.NESTING_EXCEEDED);
+                }
+                setBytes += set.minBytes();
+                yield set.value();
             }
             case Update.Remove ignored -> null;
             case Update.Add(var ignored, var value) -> sum(before, value, WRONG_TYPE);
@@ -131,68 +152,59 @@ public final class UpdateEvaluator {
         };
     }
 
-    /** {@code inside} is the number of steps to the value. */
-    private static void checkNesting(AttributeValue value, int inside) {
-        switch (value) {
-            case AttributeValue.M(var entries) -> {
-                checkLevel(inside);
-                entries.values().forEach(entry -> checkNesting(entry, inside + 1));
-            }
-            case AttributeValue.L(var elements) -> {
-                checkLevel(inside);
-                elements.forEach(element -> checkNesting(element, inside + 1));
-            }
-            default -> {
-                // Other values have no nested values.
-            }
-        }
-    }
-
-    /** A map or list takes one level for itself and one for its contents. */
-    private static void checkLevel(int level) {
-        if (level >= ItemSize.NESTING_MAX) {
-            throw new ExpressionException(ItemSize.NESTING_EXCEEDED);
-        }
-    }
-
-    private AttributeValue value(Operand operand) {
+    private MeasuredValue value(Operand operand) {
         return switch (operand) {
             case Operand.Path path -> {
                 AttributeValue value = path.in(item);
                 if (value == null) {
                     throw new ExpressionException(MISSING);
                 }
-                yield value;
+                yield measure(value);
             }
-            case Operand.Value(String ignored, AttributeValue value) -> value;
-            case Operand.Sum(var left, var right) -> kept(number(left).add(number(right)));
-            case Operand.Difference(var left, var right) -> kept(number(left).subtract(number(right)));
+            case Operand.Value(String ignored, AttributeValue value) -> measure(value);
+            case Operand.Sum(var left, var right) -> measure(kept(number(left).add(number(right))));
+            case Operand.Difference(var left, var right) ->
+                measure(kept(number(left).subtract(number(right))));
             case Operand.Call(Function function, List<Operand> arguments) ->
                 switch (function) {
                     case IF_NOT_EXISTS -> ifNotExists(arguments.get(0), arguments.get(1));
-                    case LIST_APPEND ->
-                        new AttributeValue.L(concatenated(list(arguments.get(0)), list(arguments.get(1))));
+                    case LIST_APPEND -> appended(arguments.get(0), arguments.get(1));
                     default -> throw new IllegalArgumentException("not an update function: " + function);
                 };
         };
     }
 
+    private MeasuredValue measure(AttributeValue value) {
+        return measured.computeIfAbsent(value, MeasuredValue::of);
+    }
+
+    /** A list that cannot fit has its measures but no elements. Either it is unused, or the update is rejected. */
+    private MeasuredValue appended(Operand left, Operand right) {
+        MeasuredValue first = value(left);
+        List<AttributeValue> head = list(first);
+        MeasuredValue second = value(right);
+        List<AttributeValue> tail = list(second);
+        long bytes = first.minBytes() + second.minBytes();
+        List<AttributeValue> both = setBytes + bytes > ItemSize.ITEM_MAX_BYTES ? List.of() : concatenated(head, tail);
+        return new MeasuredValue(new AttributeValue.L(both), bytes, Math.max(first.levels(), second.levels()));
+    }
+
     /** As in DynamoDB, the fallback value must exist even if it is not used. */
-    private AttributeValue ifNotExists(Operand path, Operand otherwise) {
-        AttributeValue other = value(otherwise);
+    private MeasuredValue ifNotExists(Operand path, Operand otherwise) {
+        MeasuredValue other = value(otherwise);
         AttributeValue value = path instanceof Operand.Path place ? place.in(item) : null;
-        return value == null ? other : value;
+        return value == null ? other : measure(value);
     }
 
     private BigDecimal number(Operand operand) {
-        if (value(operand) instanceof AttributeValue.N(BigDecimal number)) {
+        if (value(operand).value() instanceof AttributeValue.N(BigDecimal number)) {
             return number;
         }
         throw new ExpressionException(WRONG_TYPE);
     }
 
-    private List<AttributeValue> list(Operand operand) {
-        if (value(operand) instanceof AttributeValue.L(var elements)) {
+    private static List<AttributeValue> list(MeasuredValue operand) {
+        if (operand.value() instanceof AttributeValue.L(var elements)) {
             return elements;
         }
         throw new ExpressionException(WRONG_TYPE);

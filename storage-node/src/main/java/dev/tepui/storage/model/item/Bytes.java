@@ -9,22 +9,8 @@ import java.util.HexFormat;
 public record Bytes(byte[] array) implements Comparable<Bytes> {
     /** Whether this begins with {@code prefix}. */
     public boolean startsWith(Bytes prefix) {
-        return isAt(0, prefix);
-    }
-
-    /** Whether this contains {@code part}. */
-    public boolean contains(Bytes part) {
-        for (int start = 0; start + part.array.length <= array.length; start++) {
-            if (isAt(start, part)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean isAt(int start, Bytes part) {
-        int end = start + part.array.length;
-        return end <= array.length && Arrays.equals(array, start, end, part.array, 0, part.array.length);
+        int end = prefix.array.length;
+        return end <= array.length && Arrays.equals(array, 0, end, prefix.array, 0, end);
     }
 
     @Override

@@ -13,5 +13,7 @@ public enum ItemRules {
      */
     FIRST,
     /** DynamoDB's rules. */
-    SERVICE
+    SERVICE,
+    /** As {@link #SERVICE}, and a transaction is cancelled if its part in one group would copy too many bytes. */
+    BOUNDED
 }

@@ -15,6 +15,9 @@ public final class ItemSize {
     /** DynamoDB's message for an item beyond {@link #ITEM_MAX_BYTES}. */
     public static final String TOO_LARGE = "Item size has exceeded the maximum allowed size";
 
+    /** The form of that message for the result of an update. */
+    public static final String UPDATE_TOO_LARGE = "Item size to update has exceeded the maximum allowed size";
+
     /**
      * The maximum size of an item collection, including its local secondary index entries: 10 GB. Source: DynamoDB's
      * limits.

@@ -63,7 +63,7 @@ public final class GroupSplitterBenchmark {
                         writer == Writer.CLIENTS ? new Attempt(id(random), 0) : null,
                         command(writer, index, random)));
                 if (batch.size() == 500 || index == writes) {
-                    machine.apply(batch);
+                    machine.applyAll(batch);
                     batch.clear();
                 }
             }

@@ -303,6 +303,8 @@ class CommandCodecTest {
                 "request-record-items",
                 request(new Command.RecordItems(
                         7, "index 17", bytes(1), List.of(bytes(1, 2), bytes(1, 3)), bytes(1, 4))));
+        all.put("request-bounded-rules", request(new Command.DeleteItem(PLAIN_WRITE.withRules(ItemRules.BOUNDED))));
+        all.put("request-record-limited", request(new Command.RecordItems(7, "i", bytes(), List.of(), null, 300)));
         all.put("request-record-last-items", request(new Command.RecordItems(7, "index 17", bytes(), List.of(), null)));
         all.put(
                 "request-change-index",

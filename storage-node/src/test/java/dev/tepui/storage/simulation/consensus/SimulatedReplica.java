@@ -7,6 +7,7 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -178,7 +179,8 @@ final class SimulatedReplica implements Replica {
                 .filter(entry -> entry.command().length > 0)
                 .toList();
         applied = committed;
-        List<byte[]> replies = entries.isEmpty() ? List.of() : machine.apply(entries);
+        List<byte[]> replies = new ArrayList<>();
+        machine.applyAll(entries, (reply, offset) -> replies.add(reply));
         if (leading != null) {
             leading.onApplied(entries, replies, applied);
         }

@@ -153,7 +153,8 @@ final class Cluster {
         GroupStateMachine machine = node.group(group);
         long applied = machine.applied().index();
         List<Entry> batch = logs.get(group).after(applied, random.nextInt(3), count);
-        List<byte[]> replies = machine.apply(batch);
+        List<byte[]> replies = new ArrayList<>();
+        machine.applyAll(batch, (reply, offset) -> replies.add(reply));
         assertThat(replies).hasSameSizeAs(batch);
         for (int i = 0; i < batch.size(); i++) {
             Entry entry = batch.get(i);

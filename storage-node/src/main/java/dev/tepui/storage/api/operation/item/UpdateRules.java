@@ -44,7 +44,7 @@ public record UpdateRules(TableAccess table, boolean older) {
     public static void checkSetSize(Update update) {
         if (given(update, ItemSize::atMost) > ItemSize.ITEM_MAX_BYTES
                 && given(update, ItemSize::of) > ItemSize.ITEM_MAX_BYTES) {
-            throw ApiError.validation("Item size to update has exceeded the maximum allowed size");
+            throw ApiError.validation(ItemSize.UPDATE_TOO_LARGE);
         }
     }
 

@@ -55,7 +55,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(JRaftStateMachine.class);
 
-    /** Bounds the memory and the time of one call of the state machine. */
+    /** Bounds the commands in memory. The state machine bounds their effects. */
     private static final int BATCH_ENTRIES_MAX = 512;
 
     private static final int BATCH_BYTES_MAX = 2 << 20;
@@ -138,7 +138,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     /** Applies committed entries that JRaft does not know to be committed. It skips them when it learns that. */
     synchronized void applyCommitted(List<StateMachine.Entry> entries) {
-        delegate.apply(entries);
+        delegate.applyAll(entries);
     }
 
     /** Why this replica stopped, or null. */
@@ -240,10 +240,14 @@ final class JRaftStateMachine extends StateMachineAdapter {
     }
 
     private synchronized boolean apply(List<StateMachine.Entry> entries, List<Closure> waiting) {
-        List<byte[]> replies;
+
         long began = System.nanoTime();
         try {
-            replies = delegate.apply(entries);
+            delegate.applyAll(entries, (reply, offset) -> {
+                if (waiting.get(offset) instanceof Proposal proposal) {
+                    proposal.applied(entries.get(offset).index(), reply);
+                }
+            });
             applyingNanos += System.nanoTime() - began;
         } catch (RuntimeException | Error e) {
             LOG.error(
@@ -254,11 +258,6 @@ final class JRaftStateMachine extends StateMachineAdapter {
             failure = FailureText.of(e);
             waiting.forEach(done -> fail(done, e));
             return false;
-        }
-        for (int i = 0; i < waiting.size(); i++) {
-            if (waiting.get(i) instanceof Proposal proposal) {
-                proposal.applied(entries.get(i).index(), replies.get(i));
-            }
         }
         return true;
     }

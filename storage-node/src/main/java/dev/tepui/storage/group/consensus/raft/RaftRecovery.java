@@ -87,7 +87,7 @@ final class RaftRecovery implements QuorumRecovery {
     @Override
     public void replayLog(int group, StateMachine state) {
         LogReplay log = new LogReplay(parts.store(), group);
-        log.replay(state.applied().index(), log.last(state.applied()).index(), state::apply);
+        log.replay(state.applied().index(), log.last(state.applied()).index(), state::applyAll);
     }
 
     @Override

@@ -164,32 +164,37 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
                 || !command.after().equals(capture.progress().recorded())) {
             return new Reply.Done();
         }
-        recordPresent(step, statistics, table, command.places(), capture.backfillsImages());
-        save(
-                step,
-                table,
-                before,
-                before.withRecorded(command.capture(), command.through(), Position.endOf(step.index())));
+        List<Bytes> places = command.places();
+        int recorded = recordPresent(step, table, places, capture.backfillsImages(), command.maxBytes());
+        Bytes through = recorded == places.size() ? command.through() : places.get(recorded - 1);
+        save(step, table, before, before.withRecorded(command.capture(), through, Position.endOf(step.index())));
         return new Reply.Done();
     }
 
     /** Records the current versions of items so that they are sent to other regions again. */
     void recordForResend(ApplyContext step, TableStatistics statistics, Command.RepeatItems command) {
         if (statistics.images() != null) {
-            recordPresent(step, statistics, command.table(), command.places(), false);
+            recordPresent(step, command.table(), command.places(), false, Command.RecordItems.UNLIMITED);
         }
     }
 
-    /** Records without item images are for other regions, which must also learn of deletions. */
-    private void recordPresent(
-            ApplyContext step, TableStatistics statistics, int table, List<Bytes> places, boolean withItems) {
-        VersionTimestamps stamps = new VersionTimestamps(statistics.stamping());
+    /**
+     * Records items until they exceed {@code maxBytes}, and returns the number of places that it has passed. Records
+     * without item images are for other regions, which must also learn of deletions.
+     */
+    private int recordPresent(ApplyContext step, int table, List<Bytes> places, boolean withItems, int maxBytes) {
+        VersionTimestamps stamps = new VersionTimestamps(
+                TableStatistics.of(step.before(), group, table).stamping());
         int ordinal = 0;
-        for (Bytes place : places) {
+        int passed = 0;
+        long bytes = 0;
+        while (passed < places.size() && bytes <= maxBytes) {
+            Bytes place = places.get(passed++);
             ItemKey key = ItemKey.at(table, place);
             // The store holds other groups' items, too.
             if (shard.owns(key)) {
                 byte[] item = step.before().get(Family.ITEMS, StoreLayout.itemAt(table, place));
+                bytes += item == null ? 0 : item.length;
                 if (item != null || !withItems && stamps.stored(step.before(), key) != null) {
                     Position position = new Position(step.index(), ordinal++);
                     ApplyContext one =
@@ -198,6 +203,7 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
                 }
             }
         }
+        return passed;
     }
 
     private void put(ApplyContext step, int table, Change change) {

@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 
 /** Applies a data group's commands for items: put, update, delete, condition check, TTL sweep and table drop. */
 public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransition expiries, ItemLocks locks) {
-    /** Applies a non-transactional client write of one item. */
+    /** Applies a write of one item, unless a transaction has locked it. */
     public Reply write(Command.OfItem command, ApplyContext step) {
         return locks.isLocked(step.before(), command.write().key())
                 ? new Reply.TransactionConflict()
@@ -88,7 +88,7 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
     }
 
     private static ItemVersion updated(Command.UpdateItem update, ItemVersion old) {
-        String tooLarge = "Item size to update has exceeded the maximum allowed size";
+
         ItemRules rules = update.write().rules();
         boolean makesNone = !old.exists() && !update.update().createsItem();
         if (makesNone && rules != ItemRules.FIRST) {
@@ -100,9 +100,9 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
             return null;
         }
         if (item.sizeBytes() > ItemSize.ITEM_MAX_BYTES) {
-            throw new ExpressionException(tooLarge);
+            throw new ExpressionException(ItemSize.UPDATE_TOO_LARGE);
         }
-        IndexRules.check(update.write(), old, item, tooLarge);
+        IndexRules.check(update.write(), old, item, ItemSize.UPDATE_TOO_LARGE);
         return item;
     }
 

@@ -28,13 +28,28 @@ public final class Overlay implements PointView {
 
     private final List<WriteBatch.DeleteRange> deletedRanges = new ArrayList<>();
 
+    private long addedBytes;
+
     public Overlay(PointView base) {
         this.base = base;
     }
 
     /** Adds a later write; null deletes. */
     public void put(Family family, byte[] key, byte[] valueOrNull) {
-        written(family).put(new Bytes(key), valueOrNull == null ? DELETED : valueOrNull);
+        byte[] value = valueOrNull == null ? DELETED : valueOrNull;
+        retain(value.length);
+        addedBytes += key.length + value.length;
+        written(family).put(new Bytes(key), value);
+    }
+
+    /** The size of all keys and values that have been added, including those that were overwritten since. */
+    public long addedBytes() {
+        return addedBytes;
+    }
+
+    @Override
+    public void retain(int bytes) {
+        base.retain(bytes);
     }
 
     @Override

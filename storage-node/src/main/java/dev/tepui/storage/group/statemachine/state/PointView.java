@@ -7,4 +7,7 @@ import dev.tepui.storage.group.store.Family;
 public interface PointView {
     /** The value under {@code key}, or null. */
     byte[] get(Family family, byte[] key);
+
+    /** Reports that the transition keeps this many more bytes in memory. May wait, but never affects a result. */
+    default void retain(int bytes) {}
 }

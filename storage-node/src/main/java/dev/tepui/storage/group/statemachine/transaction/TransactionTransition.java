@@ -21,6 +21,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Prepared.Stage;
 import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.encoding.TransactionLayout;
+import dev.tepui.storage.model.item.ItemRules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,6 +46,16 @@ public record TransactionTransition(
         TokenHistory tokens,
         TokenHistory claims,
         CancelledTransactions cancelled) {
+    /** The purposes for which actions are performed. */
+    private enum Pass {
+        /** Only the outcomes are needed. */
+        DRY_RUN,
+        /** The writes take effect if all actions succeed. */
+        COMMIT,
+        /** The part is prepared and committed, so neither a lock nor a limit can stop it. */
+        FINISH
+    }
+
     public TransactionTransition(HashOwnership ownership, ItemTransition items, ItemLocks locks) {
         this(ownership.shard(), ownership.waitsUntilMillis(), items, locks);
     }
@@ -78,7 +89,7 @@ public record TransactionTransition(
     public Reply apply(Command.OfTransaction command, ApplyContext step) {
         return switch (command) {
             case Command.PrepareTransaction prepare -> prepare(prepare, step);
-            case Command.CommitTransaction commit -> commit(commit, step);
+            case Command.CommitTransaction commit -> commit(commit, step, Pass.COMMIT);
             case Command.CancelTransaction(var id) -> cancel(id, step);
             case Command.FinishTransaction finish -> finish(finish, step);
             case Command.ForgetTransactions(var ids) -> forget(ids, step);
@@ -88,7 +99,7 @@ public record TransactionTransition(
 
     private Reply prepare(Command.PrepareTransaction prepare, ApplyContext step) {
         Transaction transaction = prepare.transaction();
-        List<Reply> outcomes = dryRun(prepare.actions(), step, new Overlay(step.before()));
+        List<Reply> outcomes = perform(prepare.actions(), step, new Overlay(step.before()), Pass.DRY_RUN);
         if (!allSucceeded(outcomes)) {
             return isInFlight(transaction.token(), prepare.actions(), step.before())
                     ? new Reply.TokenRejected(Reply.TokenRejected.Problem.IN_PROGRESS)
@@ -107,10 +118,11 @@ public record TransactionTransition(
     public Reply dryRun(Transaction transaction, List<Command.OfItem> actions, PointView view, long appliedIndex) {
         return commit(
                 new Command.CommitTransaction(transaction, actions),
-                new ApplyContext(appliedIndex + 1, 0, view, new WriteBatch()));
+                new ApplyContext(appliedIndex + 1, 0, view, new WriteBatch()),
+                Pass.DRY_RUN);
     }
 
-    private Reply commit(Command.CommitTransaction commit, ApplyContext step) {
+    private Reply commit(Command.CommitTransaction commit, ApplyContext step, Pass pass) {
         Transaction transaction = commit.transaction();
         Reply objection = rejection(transaction, step);
         if (objection != null) {
@@ -118,7 +130,7 @@ public record TransactionTransition(
         }
         Overlay now = new Overlay(step.before());
         long afterMillis = raise(commit.afterMillis(), step, now);
-        List<Reply> outcomes = dryRun(commit.actions(), step, now);
+        List<Reply> outcomes = perform(commit.actions(), step, now, pass);
         if (!allSucceeded(outcomes)) {
             return new Reply.Prepared(Stage.REFUSED, outcomes);
         }
@@ -185,36 +197,36 @@ public record TransactionTransition(
                 && actions.stream()
                         .map(action -> locks.owner(view, action.write().key()))
                         .filter(owner -> owner != null)
+                        .distinct()
                         .map(owner -> prepared(view, owner).transaction().token())
                         .anyMatch(other -> other != null && other.value().equals(token.value()));
     }
 
-    private List<Reply> dryRun(List<Command.OfItem> actions, ApplyContext step, Overlay now) {
-        return perform(
-                actions,
-                step,
-                now,
-                action -> locks.isLocked(now, action.write().key()) ? new Reply.TransactionConflict() : null);
-    }
-
     /** Performs the actions in order. Each sees the effects of the previous ones. */
-    private List<Reply> perform(
-            List<Command.OfItem> actions, ApplyContext step, Overlay now, Function<Command.OfItem, Reply> objection) {
+    private List<Reply> perform(List<Command.OfItem> actions, ApplyContext step, Overlay now, Pass pass) {
         List<Reply> outcomes = new ArrayList<>(actions.size());
+        CopiedBytes copied = new CopiedBytes(now);
         for (Command.OfItem action : actions) {
-            Reply outcome = objection.apply(action);
-            if (outcome == null) {
-                ApplyContext one = new ApplyContext(
-                        new Position(step.index(), outcomes.size()),
-                        step.atMillis(),
-                        step.afterMillis(),
-                        Cause.CLIENT,
-                        null,
-                        now,
-                        new WriteBatch());
-                outcome = items.perform(action, one);
-                now.add(one.writes());
+            ApplyContext one = new ApplyContext(
+                    new Position(step.index(), outcomes.size()),
+                    step.atMillis(),
+                    step.afterMillis(),
+                    Cause.CLIENT,
+                    null,
+                    copied,
+                    new WriteBatch());
+            Reply outcome = pass == Pass.FINISH ? items.perform(action, one) : items.write(action, one);
+            boolean isLimited = pass != Pass.FINISH && action.write().rules() == ItemRules.BOUNDED;
+            if (isLimited && !copied.tryAdd(one.writes(), outcome)) {
+                return Collections.nCopies(actions.size(), CopiedBytes.TOO_LARGE);
             }
+            if (pass == Pass.DRY_RUN) {
+                // Each action has its own item, so a later one depends only on the sizes of item collections.
+                one.writes()
+                        .changes()
+                        .removeIf(change -> change instanceof WriteBatch.Put put && put.family() != Family.STATISTICS);
+            }
+            now.add(one.writes());
             outcomes.add(outcome);
         }
         return outcomes;
@@ -235,7 +247,7 @@ public record TransactionTransition(
             List<Command.OfItem> actions = prepared.actions().stream()
                     .map(TransactionTransition::unconditional)
                     .toList();
-            for (Reply outcome : perform(actions, step.after(finish.afterMillis()), now, action -> null)) {
+            for (Reply outcome : perform(actions, step.after(finish.afterMillis()), now, Pass.FINISH)) {
                 // The table, and with it the prepared items, may have been dropped in the meantime.
                 if (!(outcome instanceof Reply.Written) && !(outcome instanceof Reply.NoSuchTable)) {
                     throw new IllegalStateException("broken invariant: a prepared action failed with " + outcome);
