@@ -12,6 +12,9 @@ public final class Bodies {
     /** The request {@code POST /v1/form}. */
     public record Bootstrap(String poolId) {}
 
+    /** The request {@code POST /v1/poison-entries/reject}; see {@link StoppedGroup#token}. */
+    public record EntryRejection(String token) {}
+
     /** The response to {@code POST /v1/fences}. */
     public record FencingToken(long token) {}
 

@@ -1,5 +1,8 @@
 package dev.tepui.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,9 +14,26 @@ import java.util.Optional;
  * @param replicas the groups of which its volume has a replica, whether that runs or not
  * @param stalled the replicas that have had no leader for much longer than an election takes
  * @param plan the unfinished forced recovery that it takes part in, or null
+ * @param stopped the groups that a poison entry has stopped on this member
  */
 public record QuorumState(
-        long epoch, String placement, List<Integer> replicas, List<StalledReplica> stalled, RecoveryPlan plan) {
+        long epoch,
+        String placement,
+        List<Integer> replicas,
+        List<StalledReplica> stalled,
+        RecoveryPlan plan,
+        @JsonInclude(NON_EMPTY) List<StoppedGroup> stopped) {
+
+    public QuorumState {
+        stopped = stopped == null ? List.of() : List.copyOf(stopped);
+    }
+
+    /** For a member without stopped groups. */
+    public QuorumState(
+            long epoch, String placement, List<Integer> replicas, List<StalledReplica> stalled, RecoveryPlan plan) {
+        this(epoch, placement, replicas, stalled, plan, List.of());
+    }
+
     /**
      * The end of a stalled replica's log.
      *
