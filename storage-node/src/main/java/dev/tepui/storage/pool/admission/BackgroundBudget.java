@@ -29,6 +29,9 @@ public final class BackgroundBudget {
     private static final int SMALL_STEP_BYTES = 32 << 10;
     private static final int LARGE_STEP_BYTES = 1 << 20;
 
+    /** From this urgency on, a kind of work waits only for its own steps, however much other work there is. */
+    private static final double URGENT = 2;
+
     /** A snapshot gets one more share for each such period, because its group lacks a replica meanwhile. */
     private static final double SNAPSHOT_SHARE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -40,12 +43,29 @@ public final class BackgroundBudget {
      */
     public record Totals(long micros, long waitedMillis) {}
 
+    /** The debt of steps that wait for each other. */
+    private static final class Account {
+        private long paidUntilNanos;
+
+        Account(long nowNanos) {
+            paidUntilNanos = nowNanos;
+        }
+
+        /** Returns the new debt in nanoseconds, which is negative while a burst is left. */
+        long charge(long nowNanos, long priceNanos) {
+            long debt = Math.min(Math.max(paidUntilNanos - nowNanos, -BURST_NANOS) + priceNanos, DEBT_MAX_NANOS);
+            paidUntilNanos = nowNanos + debt;
+            return debt;
+        }
+    }
+
     private final Timing timing;
     private final double ceilingCpus;
     private final Map<Work, Totals> totals = new EnumMap<>(Work.class);
+    private final Account shared;
+    private final Map<Work, Account> urgent = new EnumMap<>(Work.class);
     private volatile long requestNanos;
     private double cpus;
-    private long paidUntilNanos;
     private boolean wasUsed;
 
     /** Creates the budget of a member that has this many CPUs. */
@@ -53,10 +73,12 @@ public final class BackgroundBudget {
         this.timing = timing;
         ceilingCpus = memberCpus / 2.0;
         cpus = ceilingCpus;
-        paidUntilNanos = timing.nowNanos();
-        requestNanos = paidUntilNanos - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+        long now = timing.nowNanos();
+        shared = new Account(now);
+        requestNanos = now - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
         for (Work work : Work.values()) {
             totals.put(work, new Totals(0, 0));
+            urgent.put(work, new Account(now));
         }
     }
 
@@ -95,8 +117,7 @@ public final class BackgroundBudget {
         long waitMillis = 0;
         if (isLimited() && work != Work.MIGRATION_STREAM) {
             long price = (long) (TimeUnit.MICROSECONDS.toNanos(micros) / cpus / urgency);
-            long debt = Math.min(Math.max(paidUntilNanos - now, -BURST_NANOS) + price, DEBT_MAX_NANOS);
-            paidUntilNanos = now + debt;
+            long debt = (urgency >= URGENT ? urgent.get(work) : shared).charge(now, price);
             waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
             wasUsed |= micros > 0;
         }
@@ -112,7 +133,7 @@ public final class BackgroundBudget {
         return micros -> {
             if (unpaid.addAndGet(micros) >= PACED_STEP_MICROS) {
                 double urgency =
-                        work == Work.SNAPSHOT ? 2 + (timing.nowNanos() - startNanos) / SNAPSHOT_SHARE_NANOS : 1;
+                        work == Work.SNAPSHOT ? URGENT + (timing.nowNanos() - startNanos) / SNAPSHOT_SHARE_NANOS : 1;
                 block(charge(work, unpaid.getAndSet(0), urgency));
             }
         };

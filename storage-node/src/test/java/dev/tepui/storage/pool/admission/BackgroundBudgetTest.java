@@ -75,4 +75,18 @@ class BackgroundBudgetTest {
         assertThat(budget.spend(Work.MIGRATION, 100_000)).isNotDone();
         assertThat(budget.spend(Work.MIGRATION_STREAM, 100_000)).isDone();
     }
+
+    /** A Raft snapshot that exceeds its timeout starts again from scratch. */
+    @Test
+    void shouldNotMakeUrgentWorkWaitForTheDebtOfOtherWork() {
+        member.writer(1, 1).closedLoop(500);
+        for (int i = 0; i < 20; i++) {
+            run(Work.BACKFILL, 1);
+        }
+        run(Work.SNAPSHOT, 4);
+        member.time.pass(1_000);
+
+        assertThat(cpusOf(Work.SNAPSHOT)).isCloseTo(4 * BackgroundBudget.FLOOR_CPUS, withinPercentage(5));
+        assertThat(cpusOf(Work.BACKFILL)).isCloseTo(BackgroundBudget.FLOOR_CPUS, withinPercentage(5));
+    }
 }
