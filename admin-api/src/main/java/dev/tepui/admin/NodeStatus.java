@@ -88,8 +88,9 @@ public record NodeStatus(
      * A node's data volume.
      *
      * @param low whether it is almost full
+     * @param fault {@code slow} or {@code stalled}; null if it is healthy, and from earlier releases
      */
-    public record Disk(long totalBytes, long freeBytes, boolean low) {}
+    public record Disk(long totalBytes, long freeBytes, boolean low, String fault) {}
 
     /**
      * A node's load in the last minute, and its capacity. Units are counted where a request enters the pool, so only

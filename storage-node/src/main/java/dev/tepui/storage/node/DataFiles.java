@@ -135,7 +135,8 @@ final class DataFiles implements Engines {
                         consensus.logSyncLatency(),
                         consensus.commitLatency(),
                         consensus::leaderChanges,
-                        store::writeStalls));
+                        store::writeStalls,
+                        consensus::diskHealth));
     }
 
     @Override
@@ -144,6 +145,8 @@ final class DataFiles implements Engines {
         store.paceExports(() -> budget.pacer(Work.SNAPSHOT));
         consensus.paceSnapshots(() -> budget.pacer(Work.SNAPSHOT));
         scheduler.register(consensus.purgeMonitor());
+        scheduler.register(
+                closing.add(consensus.monitorDisk(store.databaseDirectory())).task());
         consensus.purgeEarlyWhile(() -> pool.resourcePressure().disk().low());
         tls.watch(scheduler, consensus::renewConnections);
     }

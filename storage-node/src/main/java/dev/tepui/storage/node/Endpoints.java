@@ -3,6 +3,7 @@ package dev.tepui.storage.node;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.node.admin.AdminRoutes;
 import dev.tepui.storage.node.admin.AdminServer;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * @param admin null for the standalone server
  * @param functions the Lambda Runtime API
  * @param failures the known failures that only a restart can fix; never blocks
+ * @param disk the health of the data volume; never blocks
  */
 public record Endpoints(
         Admin admin,
@@ -24,6 +26,7 @@ public record Endpoints(
         RegionWork regions,
         RuntimeApiServer.Parts functions,
         Supplier<List<String>> failures,
+        Supplier<DiskHealth> disk,
         Scheduler scheduler,
         CollectorRegistry metrics) {
     /** The admin API. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.group.consensus.DiskHealth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An external probe that times out cannot distinguish a stuck process from a CPU-starved one, and a restart makes
  * the latter worse. This check counts only punctual polls against a stalled thread, because the polls of a CPU-starved
- * process run late.
+ * process run late. Polls do not count while the disk is stalled or slow either: the thread may be waiting for it, a
+ * restart cannot help, and all members may share the fault.
  *
  * <p>It has its own thread instead of being a {@code PeriodicTask}, because it must detect a stall of the shared
  * scheduler's thread, on which those tasks run.
@@ -38,6 +40,7 @@ final class LivenessCheck implements AutoCloseable {
     static final int STALLED_POLLS = 60;
 
     private final Supplier<List<String>> failures;
+    private final Supplier<DiskHealth> disk;
     private final List<WatchedThread> threads = new CopyOnWriteArrayList<>();
     private final CompletableFuture<String> restartRequired = new CompletableFuture<>();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -88,7 +91,8 @@ final class LivenessCheck implements AutoCloseable {
      *
      * @param failures the source of the node's known failures that require a restart; must not block
      */
-    LivenessCheck(Supplier<List<String>> failures) {
+    LivenessCheck(Supplier<List<String>> failures, Supplier<DiskHealth> disk) {
+        this.disk = disk;
         this.failures = failures;
     }
 
@@ -123,7 +127,7 @@ final class LivenessCheck implements AutoCloseable {
     void poll(boolean inTime) {
         List<String> reasons = new ArrayList<>();
         for (WatchedThread thread : threads) {
-            if (thread.detectStall(inTime)) {
+            if (thread.detectStall(inTime && disk.get().isHealthy())) {
                 reasons.add(thread.describe());
             }
         }

@@ -225,6 +225,7 @@ public final class Node implements AutoCloseable {
                 work.regions(),
                 sinks.functions(),
                 this::failures,
+                engines.consensus()::diskHealth,
                 scheduler,
                 metrics);
     }
@@ -279,7 +280,7 @@ public final class Node implements AutoCloseable {
 
     private void addStatusSections(StatusReport status) {
         status.add(StatusSections.poolVersion(work.versionUpgrader()::state));
-        status.add(StatusSections.disk(pool.resourcePressure()::disk));
+        status.add(StatusSections.disk(pool.resourcePressure()::disk, engines.consensus()::diskHealth));
         status.add(StatusSections.load(load::load));
         status.add(StatusSections.objectStore(this::objectStore, pool.tables()::current));
         status.add(StatusSections.restrictions(

@@ -44,7 +44,7 @@ final class SocketListeners implements Listeners {
         ProcessMetrics.register(endpoints.metrics());
         admin = endpoints.admin() == null ? null : openAdminPort(endpoints.admin(), tls);
         servers = Api.Servers.of(vertx, endpoints.api());
-        liveness = new LivenessCheck(endpoints.failures());
+        liveness = new LivenessCheck(endpoints.failures(), endpoints.disk());
         liveness.watch("scheduler", task -> endpoints.scheduler().schedule(task, 0));
         liveness.start();
     }

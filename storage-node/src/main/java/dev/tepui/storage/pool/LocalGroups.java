@@ -250,7 +250,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
                 continue;
             }
             local.machine.settled(replica.appliedIndex());
-            if (Readiness.isFailed(replica) || !local.machine.hasCompleteState()) {
+            if (Readiness.isFailed(replica) || isWithdrawn(replica.group()) || !local.machine.hasCompleteState()) {
                 local.serves = false;
             } else if (replica.leader() != null) {
                 local.serves = catchUp.wasCaughtUp(replica.group()) && Readiness.isCaughtUp(replica);

@@ -300,7 +300,8 @@ public final class PoolMember implements AutoCloseable {
         // A client may send requests as soon as this node reports ready, so the replicas must serve by then.
         locals.refresh(replicas);
         List<Integer> expected = membership.localGroups();
-        Readiness readiness = Readiness.of(membership.phase(), expected, replicas, catchUp::wasCaughtUp);
+        Readiness readiness = Readiness.of(membership.phase(), expected, replicas, catchUp::wasCaughtUp)
+                .withDisk(parts.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
         if (readiness.ready()) {
             return readiness;
         }

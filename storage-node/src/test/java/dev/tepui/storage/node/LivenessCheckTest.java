@@ -3,6 +3,7 @@ package dev.tepui.storage.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.group.consensus.DiskHealth;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that a CPU-starved process is not mistaken for a stuck one. */
 class LivenessCheckTest {
     private List<String> failures = List.of();
-    private final LivenessCheck check = new LivenessCheck(() -> failures);
+    private DiskHealth disk = DiskHealth.HEALTHY;
+    private final LivenessCheck check = new LivenessCheck(() -> failures, () -> disk);
 
     private boolean isHopeless() {
         return check.restartRequired().toCompletableFuture().isDone();
@@ -84,5 +86,18 @@ class LivenessCheckTest {
 
         assertThat(check.restartRequired().toCompletableFuture())
                 .isCompletedWithValue("group 3 has failed, see the log");
+    }
+
+    @Test
+    void shouldNotRequireARestartWhileTheDiskIsStalled() {
+        check.watch("scheduler", neverRuns -> {});
+        disk = new DiskHealth(DiskHealth.State.STALLED, 3_000);
+
+        poll(100 * LivenessCheck.STALLED_POLLS, true);
+        assertThat(isHopeless()).isFalse();
+
+        disk = DiskHealth.HEALTHY;
+        poll(LivenessCheck.STALLED_POLLS, true);
+        assertThat(isHopeless()).isTrue();
     }
 }

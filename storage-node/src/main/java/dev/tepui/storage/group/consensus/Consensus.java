@@ -75,6 +75,16 @@ public interface Consensus extends AutoCloseable {
     /** All local replicas. */
     List<Replica> replicas();
 
+    /** Returns the health of the disk that holds the replicas. Non-blocking. */
+    default DiskHealth diskHealth() {
+        return DiskHealth.HEALTHY;
+    }
+
+    /** Returns whether leadership should not be transferred here, because another member has a much better disk. */
+    default boolean avoidsLeadership() {
+        return false;
+    }
+
     /** Detection of quorum loss, and forced recovery. */
     QuorumRecovery recovery();
 

@@ -61,6 +61,14 @@ public interface Replica {
     /** Returns whether this replica believes that it is the leader. */
     boolean isLeader();
 
+    /**
+     * Returns whether this replica leaves its group to the other voters, because its disk is stalled or slow. It does
+     * not lead meanwhile, and should serve no reads.
+     */
+    default boolean isWithdrawn() {
+        return false;
+    }
+
     /** Returns the term in which this replica believes that it is the leader, or 0 if it does not. */
     default long leaderTerm() {
         return isLeader() ? status().term() : 0;

@@ -4,6 +4,7 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.Quotas;
 import dev.tepui.admin.SweepSettings;
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.Placement;
@@ -35,9 +36,9 @@ public final class StatusSections {
         return status -> status.put("poolVersion", describe(version.get()));
     }
 
-    /** The size and free space of the data volume. */
-    public static Section disk(Supplier<Disk> disk) {
-        return status -> status.put("disk", describe(disk.get()));
+    /** The size, free space and health of the data volume. */
+    public static Section disk(Supplier<Disk> disk, Supplier<DiskHealth> health) {
+        return status -> status.put("disk", describe(disk.get(), health.get()));
     }
 
     /** The node's load in the last minute; omitted while it is unknown. */
@@ -109,8 +110,12 @@ public final class StatusSections {
         return new NodeStatus.PoolVersion(version.current(), version.known(), version.keptBackBy());
     }
 
-    private static NodeStatus.Disk describe(Disk disk) {
-        return new NodeStatus.Disk(disk.totalBytes(), disk.freeBytes(), disk.low());
+    private static NodeStatus.Disk describe(Disk disk, DiskHealth health) {
+        return new NodeStatus.Disk(
+                disk.totalBytes(),
+                disk.freeBytes(),
+                disk.low(),
+                health.isHealthy() ? null : health.state().label());
     }
 
     private static NodeStatus.Load describe(MemberLoad load) {

@@ -368,6 +368,7 @@ public enum Metric {
             "tepui_disk_low",
             "1 if the data volume is almost full, otherwise 0. A replication group rejects writes that add"
                     + " data while a majority of its members reports 1."),
+    DISK_FAULT("tepui_disk_fault", "1 while the data volume is \"slow\" or \"stalled\", otherwise 0.", "state"),
     READY(
             "tepui_ready",
             "1 if the member can serve all requests, otherwise 0. This is stricter than the pod's"

@@ -1,10 +1,12 @@
 package dev.tepui.storage.node.metrics;
 
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteStalls;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CounterMetricFamily;
+import io.prometheus.client.GaugeMetricFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Exports what delays a replicated write: fsync latency, commit latency, leader changes and write stalls. */
+/**
+ * Exports what delays a replicated write: disk faults, fsync latency, commit latency, leader changes and write stalls.
+ */
 public final class WritePathMetrics extends Collector {
     private static final Logger LOG = LoggerFactory.getLogger(WritePathMetrics.class);
 
@@ -25,7 +29,8 @@ public final class WritePathMetrics extends Collector {
             LatencyHistogram fsyncs,
             LatencyHistogram commits,
             Supplier<Map<Integer, Long>> leaderChanges,
-            Supplier<WriteStalls> stalls) {}
+            Supplier<WriteStalls> stalls,
+            Supplier<DiskHealth> disk) {}
 
     private final Sources sources;
 
@@ -42,6 +47,7 @@ public final class WritePathMetrics extends Collector {
         CounterMetricFamily changes = Families.counter(Metric.RAFT_LEADER_CHANGES);
         sources.leaderChanges().get().forEach((group, count) -> changes.addMetric(List.of(group.toString()), count));
         families.add(changes);
+        families.add(diskFault());
         try {
             WriteStalls stalls = sources.stalls().get();
             families.add(Families.counter(Metric.STORE_WRITE_STALL_SECONDS)
@@ -53,5 +59,14 @@ public final class WritePathMetrics extends Collector {
             LOG.debug("cannot collect the write stall metrics reason={}", closed.getMessage());
         }
         return families;
+    }
+
+    private MetricFamilySamples diskFault() {
+        DiskHealth.State current = sources.disk().get().state();
+        GaugeMetricFamily fault = Families.gauge(Metric.DISK_FAULT);
+        for (DiskHealth.State state : List.of(DiskHealth.State.SLOW, DiskHealth.State.STALLED)) {
+            fault.addMetric(List.of(state.label()), state == current ? 1 : 0);
+        }
+        return fault;
     }
 }

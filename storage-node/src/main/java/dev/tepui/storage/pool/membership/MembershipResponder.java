@@ -44,7 +44,7 @@ final class MembershipResponder {
                     me.formed() ? me.poolId() : "",
                     me.formed(),
                     started(),
-                    parts.ready().getAsBoolean()));
+                    parts.ready().getAsBoolean() && !parts.consensus().avoidsLeadership()));
         }
         return Objects.equals(request.poolId(), me.poolId()) ? change(request) : failed("the pool IDs differ");
     }

@@ -1,9 +1,11 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Whether a node can serve, derived from the status of its replicas. Pure.
@@ -71,6 +73,24 @@ public record Readiness(List<String> reasons, boolean lacksOnlyLeaders, boolean 
             }
         }
         return new Readiness(List.copyOf(reasons), leaderless > 0 && leaderless == reasons.size());
+    }
+
+    /**
+     * Returns the result for a node with this disk. Unless other members have taken over, the node stays in the Service
+     * with a stalled disk, as it does without leaders.
+     *
+     * @param isWithdrawn whether any replica {@linkplain Replica#isWithdrawn is withdrawn}
+     */
+    public Readiness withDisk(DiskHealth disk, boolean isWithdrawn) {
+        if (disk.isHealthy() || !isWithdrawn && !disk.isStalled()) {
+            return this;
+        }
+        String reason = "the disk is " + disk.state().label();
+        if (isWithdrawn) {
+            return not(reason);
+        }
+        List<String> all = Stream.concat(Stream.of(reason), reasons.stream()).toList();
+        return new Readiness(all, ready() || lacksOnlyLeaders, isStalled);
     }
 
     /** Not ready for a single reason. */

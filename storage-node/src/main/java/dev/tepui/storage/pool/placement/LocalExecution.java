@@ -10,8 +10,10 @@ import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Demand;
 import dev.tepui.storage.pool.admission.Gate;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +29,9 @@ final class LocalExecution {
     private final Router.Parts parts;
     private final Admission admission;
     private final AtomicLong readsWithoutThread = new AtomicLong();
+
+    /** The groups of the reads that workers have not finished. */
+    private final Map<CompletableFuture<ReadReply>, Integer> reading = new ConcurrentHashMap<>();
 
     LocalExecution(Router.Parts parts, Admission admission) {
         this.parts = parts;
@@ -68,7 +73,11 @@ final class LocalExecution {
     }
 
     private CompletionStage<ReadReply> readOnWorker(int group, Read read) {
+        if (isAbandoned(group)) {
+            return CompletableFuture.failedFuture(diskFailure());
+        }
         CompletableFuture<ReadReply> result = new CompletableFuture<>();
+        reading.put(result, group);
         Executor workers = read instanceof Read.SearchVectors ? parts.searchers() : parts.workers();
         try {
             workers.execute(() -> {
@@ -82,7 +91,25 @@ final class LocalExecution {
             readsWithoutThread.incrementAndGet();
             result.completeExceptionally(new Groups.OverloadedException("too many reads are waiting for a thread"));
         }
-        return result;
+        return result.whenComplete((reply, failure) -> reading.remove(result));
+    }
+
+    /** Fails the reads that wait for a stalled or slow disk, so that they are retried on other members. */
+    void abortAbandonedReads() {
+        reading.forEach((result, group) -> {
+            if (isAbandoned(group)) {
+                result.completeExceptionally(diskFailure());
+            }
+        });
+    }
+
+    /** The router retries elsewhere only after the replica has stopped serving. */
+    private boolean isAbandoned(int group) {
+        return !parts.local().serves(group) && parts.local().isWithdrawn(group);
+    }
+
+    private static RuntimeException diskFailure() {
+        return new Groups.UnavailableException("the member's disk is stalled or slow");
     }
 
     private static RuntimeException readFailure(RuntimeException cause) {

@@ -34,4 +34,9 @@ public interface LocalReplicas {
 
     /** Like {@link #read}, but returns null if the read would probably access the disk. */
     ReadReply readFromMemory(int group, Read.GetItem read);
+
+    /** Returns whether the local replica of a group {@linkplain Replica#isWithdrawn is withdrawn}. */
+    default boolean isWithdrawn(int group) {
+        return replica(group).filter(Replica::isWithdrawn).isPresent();
+    }
 }

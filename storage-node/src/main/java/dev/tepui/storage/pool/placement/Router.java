@@ -228,6 +228,7 @@ public final class Router implements Groups {
     private void sweep() {
         long now = parts.scheduler().nowMillis();
         inFlight.forEach(call -> call.expire(now));
+        execution.abortAbandonedReads();
         if (closed) {
             deadlines.close();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.model.pool.MemberList;
@@ -119,7 +120,8 @@ class AdminServerTest {
     private void addSections(StatusReport status, Placement placement) {
         status.add(StatusSections.poolVersion(
                 () -> new VersionState(1, 2, List.of("default-b-0.default-members.shop.svc"))));
-        status.add(StatusSections.disk(() -> new Disk(10_737_418_240L, 8_000_000_000L, false, false)));
+        status.add(StatusSections.disk(
+                () -> new Disk(10_737_418_240L, 8_000_000_000L, false, false), () -> DiskHealth.HEALTHY));
         status.add(StatusSections.load(
                 () -> Optional.of(new MemberLoad(1.5, 0.4321, 1_200, 300.25, OptionalDouble.of(977.7), 0.25, 2))));
         status.add(StatusSections.objectStore(

@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.metrics;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
@@ -70,7 +71,8 @@ final class IdleMember {
                 new LatencyHistogram(),
                 new LatencyHistogram(),
                 () -> Map.of(0, 0L),
-                () -> new WriteStalls(0, false, 0)));
+                () -> new WriteStalls(0, false, 0),
+                () -> DiskHealth.HEALTHY));
     }
 
     private static NodeMetrics.Sources sources() {

@@ -2,6 +2,7 @@ package dev.tepui.storage.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.store.WriteStalls;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
@@ -38,6 +39,8 @@ class WritePathMetricsTest {
                         "tepui_raft_leader_changes_total{group=\"-1\",} 2.0",
                         "tepui_store_write_stall_seconds_total 1.5",
                         "tepui_store_writes_stopped 1.0",
+                        "tepui_disk_fault{state=\"slow\",} 0.0",
+                        "tepui_disk_fault{state=\"stalled\",} 1.0",
                         "tepui_store_pending_compaction_bytes 7.0");
     }
 
@@ -53,8 +56,8 @@ class WritePathMetricsTest {
 
     private String scrape(Supplier<WriteStalls> stalls) throws IOException {
         CollectorRegistry registry = new CollectorRegistry();
-        registry.register(
-                new WritePathMetrics(new WritePathMetrics.Sources(fsyncs, commits, () -> Map.of(-1, 2L), stalls)));
+        registry.register(new WritePathMetrics(new WritePathMetrics.Sources(
+                fsyncs, commits, () -> Map.of(-1, 2L), stalls, () -> new DiskHealth(DiskHealth.State.STALLED, 3_000))));
         StringWriter text = new StringWriter();
         TextFormat.write004(text, registry.metricFamilySamples());
         return text.toString();

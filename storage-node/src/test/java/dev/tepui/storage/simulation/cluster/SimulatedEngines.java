@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.cluster;
 import dev.tepui.storage.archive.file.MemoryScratch;
 import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.store.Compactions;
@@ -47,7 +48,11 @@ record SimulatedEngines(Store store, Consensus consensus, ResourcePressure.Volum
                 () -> 0,
                 group -> 0,
                 new WritePathMetrics.Sources(
-                        new LatencyHistogram(), new LatencyHistogram(), Map::of, () -> new WriteStalls(0, false, 0)));
+                        new LatencyHistogram(),
+                        new LatencyHistogram(),
+                        Map::of,
+                        () -> new WriteStalls(0, false, 0),
+                        () -> DiskHealth.HEALTHY));
     }
 
     @Override

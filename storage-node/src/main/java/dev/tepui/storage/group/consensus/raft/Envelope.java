@@ -35,6 +35,9 @@ final class Envelope {
     /** A {@link CombinedHeartbeat}. */
     static final byte HEARTBEATS = 9;
 
+    /** Asks for the health of the disk, see {@link PeerDisks}. */
+    static final byte DISK_HEALTH = 10;
+
     private final byte kind;
     private final byte[] payload;
 

@@ -47,7 +47,7 @@ final class FirstElection {
     }
 
     void begin() {
-        List<PeerId> voters = node.getCurrentConf().listPeers();
+        List<PeerId> voters = JRaftFields.configuration(node).getConf().listPeers();
         PeerId self = node.getNodeId().getPeerId();
         if (voters.contains(self)) {
             onVoterRunning(self, voters.size());
@@ -79,7 +79,7 @@ final class FirstElection {
         running.add(voter);
         if (running.size() > voters / 2 && campaigned.compareAndSet(false, true)) {
             // JRaft's lock may be held for the duration of a disk write.
-            Thread.ofVirtual().start(this::campaign);
+            RaftThreads.execute(this::campaign);
         }
     }
 

@@ -45,7 +45,7 @@ final class GroupLogStorage implements LogStorage {
 
     /**
      * The last appended entry, or null. JRaft reads the previous entry for its term before each message, and has
-     * usually evicted it from its own cache by then.
+     * usually evicted it from its own cache by then. {@link FollowerBacklog} relies on its identity.
      */
     private volatile LogEntry lastAppended;
 

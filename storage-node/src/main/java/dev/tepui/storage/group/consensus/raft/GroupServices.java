@@ -25,6 +25,7 @@ final class GroupServices extends DefaultJRaftServiceFactory {
     private final Path exports;
     private final ExportingSnapshotStorage.Sources sources;
     private final GroupMetaStorage votes;
+    private volatile LogStorage log;
 
     GroupServices(
             Logs logs,
@@ -55,6 +56,10 @@ final class GroupServices extends DefaultJRaftServiceFactory {
         return (GroupServices) replica.getOptions().getServiceFactory();
     }
 
+    LogStorage log() {
+        return log;
+    }
+
     /** The latest term that the replica has stored. */
     long term() {
         return votes.getTerm();
@@ -62,7 +67,8 @@ final class GroupServices extends DefaultJRaftServiceFactory {
 
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions raftOptions) {
-        return logs.open(store, group, raftOptions);
+        log = logs.open(store, group, raftOptions);
+        return log;
     }
 
     @Override

@@ -76,7 +76,7 @@ final class GuardedProcessors {
             if (!arrivals.test(service, request)) {
                 // The leader retries shortly.
                 return RpcFactoryHelper.responseFactory()
-                        .newResponse(defaultResp(), RaftError.EBUSY, "the replica needs a Raft snapshot");
+                        .newResponse(defaultResp(), RaftError.EBUSY, "the replica is behind or needs a Raft snapshot");
             }
             return service.handleAppendEntriesRequest(request, done);
         }

@@ -74,6 +74,9 @@ final class HeartbeatSender implements AutoCloseable {
         Map<Endpoint, List<Repetition>> due = new HashMap<>();
         for (RaftReplica replica : replicas) {
             replica.scanBarriers();
+            if (replica.isWithdrawn()) {
+                continue;
+            }
             replica.followers()
                     .forEach((member, follower) -> follower.heartbeatToRepeat()
                             .map(heartbeat -> repetition(replica, follower, heartbeat))

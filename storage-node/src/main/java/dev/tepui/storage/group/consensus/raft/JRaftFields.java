@@ -3,20 +3,25 @@ package dev.tepui.storage.group.consensus.raft;
 import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.ReadOnlyService;
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
+import com.alipay.sofa.jraft.util.SegmentList;
 import com.alipay.sofa.jraft.util.ThreadId;
 import com.alipay.sofa.jraft.util.Utils;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.locks.Lock;
 
 /**
- * Accesses the private fields of JRaft 1.4.1 that idle groups and stretched timeouts need. With a version that lacks
+ * Accesses the private fields of JRaft 1.4.1 where its API lacks a function or would block. With a version that lacks
  * one, no replica starts.
  */
 final class JRaftFields {
@@ -29,6 +34,16 @@ final class JRaftFields {
             field(ReadOnlyServiceImpl.class, "scheduledExecutorService", ScheduledExecutorService.class);
 
     private static final VarHandle VOTE_TIMER = field(NodeImpl.class, "voteTimer", RepeatedTimer.class);
+
+    private static final VarHandle HAS_SUCCEEDED = field(Replicator.class, "hasSucceeded", boolean.class);
+    private static final VarHandle CONFIGURATION = field(NodeImpl.class, "conf", ConfigurationEntry.class);
+    private static final VarHandle READ_LOCK = field(NodeImpl.class, "readLock", Lock.class);
+    private static final VarHandle LOG = field(NodeImpl.class, "logManager", LogManager.class);
+    private static final VarHandle LOG_LOCK = field(LogManagerImpl.class, "writeLock", Lock.class);
+    private static final VarHandle LOG_MEMORY = field(LogManagerImpl.class, "logsInMemory", SegmentList.class);
+
+    /** The entries that a replica keeps on the heap, and the lock that guards them. */
+    record LogMemory(SegmentList<?> entries, Lock lock) {}
 
     private JRaftFields() {}
 
@@ -56,9 +71,33 @@ final class JRaftFields {
         }
     }
 
-    /** Returns the {@link Utils#monotonicMs} at which the last message was sent that a follower has acknowledged. */
-    static long followerContactMillis(NodeImpl leader, PeerId follower) {
-        return ((ReplicatorGroup) REPLICATORS.get(leader)).getLastRpcSendTimestamp(follower);
+    /** Returns whether a follower has acknowledged a message that was sent at or after a {@link Utils#monotonicMs}. */
+    static boolean hasAcknowledgedSince(NodeImpl leader, PeerId follower, long millis) {
+        Replicator replicator = replicator(leader, follower);
+        // Until the first acknowledgement, JRaft reports the start of the replicator as a contact.
+        return replicator != null
+                && (boolean) HAS_SUCCEEDED.getVolatile(replicator)
+                && (long) FOLLOWER_CONTACT.getVolatile(replicator) >= millis;
+    }
+
+    /** Returns the latest configuration without the group's lock. JRaft replaces it as a whole; do not change it. */
+    static ConfigurationEntry configuration(NodeImpl replica) {
+        return (ConfigurationEntry) CONFIGURATION.getVolatile(replica);
+    }
+
+    /** Returns the lock of JRaft's getters, which is unavailable while the replica syncs a vote. */
+    static Lock readLock(NodeImpl replica) {
+        return (Lock) READ_LOCK.get(replica);
+    }
+
+    /** Returns the source of the committed and applied indexes, which needs no lock. */
+    static FSMCaller applier(NodeImpl replica) {
+        return (FSMCaller) APPLIER.get(replica);
+    }
+
+    static LogMemory logMemory(NodeImpl replica) {
+        LogManagerImpl log = (LogManagerImpl) (LogManager) LOG.get(replica);
+        return new LogMemory((SegmentList<?>) LOG_MEMORY.get(log), (Lock) LOG_LOCK.get(log));
     }
 
     /** Returns the replicator of a follower, or null if the replica no longer leads it. */
@@ -86,7 +125,7 @@ final class JRaftFields {
 
     /** Completes the reads that began to wait for an entry just after it was applied. */
     static void scanReads(NodeImpl replica) {
-        reads(replica).onApplied(((FSMCaller) APPLIER.get(replica)).getLastAppliedIndex());
+        reads(replica).onApplied(applier(replica).getLastAppliedIndex());
     }
 
     private static ReadOnlyServiceImpl reads(NodeImpl replica) {

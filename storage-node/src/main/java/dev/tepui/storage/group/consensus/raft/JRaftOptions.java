@@ -44,7 +44,7 @@ final class JRaftOptions {
         options.setDisruptorBufferSize(Math.max(1024, 2 * Integer.highestOneBit(settings.proposalsInFlightMax())));
         options.setApplyBatch(64);
         options.setMaxReplicatorInflightMsgs(MESSAGES_IN_FLIGHT_MAX);
-        options.setMaxLogsInMemoryBytes(32L << 20);
+        options.setMaxLogsInMemoryBytes(FollowerBacklog.BYTES_MAX);
         return options;
     }
 }

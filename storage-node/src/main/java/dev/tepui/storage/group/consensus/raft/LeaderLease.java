@@ -4,9 +4,8 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Utils;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A leader lease, which lets a leader serve linearizable reads without contacting its followers. It relies on voters
@@ -14,11 +13,9 @@ import org.slf4j.LoggerFactory;
  * However, a candidate always votes for itself, and this leader and that candidate may form a majority. The lease
  * therefore holds only while all voters have confirmed this leader, because every other majority would then need a
  * voter that rejects it. Otherwise reads consult a quorum, as they also do if the machine may have been suspended
- * ({@link SuspendDetector}). Thread-safe and usually lock-free.
+ * ({@link SuspendDetector}). Thread-safe and non-blocking.
  */
 final class LeaderLease {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderLease.class);
-
     /** A result of {@link #confirmedByAll} is cached for the election timeout divided by this number. */
     private static final int CONFIRMATION_PART = 20;
 
@@ -29,7 +26,7 @@ final class LeaderLease {
     private volatile Confirmation confirmation;
 
     /** A cached result of {@link #confirmedByAll} and its expiry. */
-    private record Confirmation(boolean byAll, long untilNanos) {}
+    private record Confirmation(long term, boolean byAll, long untilNanos) {}
 
     LeaderLease(NodeImpl node, SuspendDetector suspendDetector, int electionTimeoutMs) {
         this.node = node;
@@ -45,8 +42,8 @@ final class LeaderLease {
         }
         long now = System.nanoTime();
         Confirmation last = confirmation;
-        if (last == null || now - last.untilNanos() >= 0) {
-            last = new Confirmation(confirmedByAll(), now + useNanos);
+        if (last == null || last.term() != term || now - last.untilNanos() >= 0) {
+            last = new Confirmation(term, confirmedByAll(), now + useNanos);
             confirmation = last;
         }
         return last.byAll();
@@ -56,13 +53,13 @@ final class LeaderLease {
      * JRaft's callbacks lag behind the events, so another replica may have led in the meantime, and then this one
      * again. The order of the checks matters: a leader has stored its term beforehand, and terms only increase.
      */
-    private boolean leadsIn(long term) {
+    boolean leadsIn(long term) {
         return node.isLeader(false) && GroupServices.of(node).term() == term;
     }
 
     /** Whether all voters have confirmed this leader just now. */
     boolean confirmedByAll() {
-        List<PeerId> peers = node.getCurrentConf().listPeers();
+        Set<PeerId> peers = JRaftFields.configuration(node).listPeers();
         return !peers.isEmpty() && alivePeers().containsAll(peers);
     }
 
@@ -71,17 +68,16 @@ final class LeaderLease {
      * election timeout. Empty if this replica is no longer the leader.
      */
     List<PeerId> alivePeers() {
-        try {
-            // JRaft's own limit grows with a stretched election timeout, but the voters' promise does not.
-            return node.listAlivePeers().stream().filter(this::isWithinLease).toList();
-        } catch (IllegalStateException notLeading) {
-            LOG.debug("the replica is no longer the leader replica={}", node.getNodeId(), notLeading);
-            return List.of();
-        }
+        return node.isLeader(false)
+                ? JRaftFields.configuration(node).listPeers().stream()
+                        .filter(this::isWithinLease)
+                        .toList()
+                : List.of();
     }
 
+    /** JRaft's own limit grows with a stretched election timeout, but the voters' promise does not. */
     private boolean isWithinLease(PeerId peer) {
         return peer.equals(node.getNodeId().getPeerId())
-                || Utils.monotonicMs() - JRaftFields.followerContactMillis(node, peer) <= leaseMillis;
+                || JRaftFields.hasAcknowledgedSince(node, peer, Utils.monotonicMs() - leaseMillis);
     }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -96,6 +97,8 @@ final class LogStore implements AutoCloseable {
     private final CompactRangeOptions dropping;
     private final SyncedPositions positions;
     private final AtomicBoolean markPurged = new AtomicBoolean();
+    private final AtomicLong writesBegun = new AtomicLong();
+    private final AtomicLong writesEnded = new AtomicLong();
     private RocksDB database;
     private volatile StoreException failure;
 
@@ -201,9 +204,20 @@ final class LogStore implements AutoCloseable {
         try (WriteBatch batch = new WriteBatch()) {
             changes.addTo(batch);
             long began = System.nanoTime();
-            db.write(synced, batch);
+            writesBegun.incrementAndGet();
+            try {
+                db.write(synced, batch);
+            } finally {
+                writesEnded.incrementAndGet();
+            }
             syncLatency.record(System.nanoTime() - began);
         }
+    }
+
+    /** Returns the number of the write that must end next, or 0 if none is in progress. Non-blocking. */
+    long pendingWrite() {
+        long ended = writesEnded.get();
+        return writesBegun.get() > ended ? ended + 1 : 0;
     }
 
     /** Returns the groups that have lost synced data on this node. They must not run with the remaining state. */

@@ -29,6 +29,6 @@ final class LostSecondVoter {
                 .setPreVote(false)
                 .build();
         // Not on this thread: JRaft checks the old configuration under the lock that this call needs.
-        Thread.ofVirtual().start(() -> started.handleRequestVoteRequest(candidate));
+        RaftThreads.execute(() -> started.handleRequestVoteRequest(candidate));
     }
 }

@@ -16,6 +16,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,12 +26,13 @@ final class PromptRpcClient implements RpcClient {
 
     private volatile MemberConnector connector;
     private volatile IdleFollowers followers;
+    private volatile Supplier<Participation> participation;
 
     /** JRaft's own timeout for heartbeats does not follow a stretched election timeout. */
     private volatile IntSupplier heartbeatTimeoutMillis = () -> 0;
 
-    /** The node's connections, and the state of this replica's followers. */
-    record Peers(MemberConnector connector, IdleFollowers followers) {}
+    /** The node's connections, and the state of this replica and its followers. */
+    record Peers(MemberConnector connector, IdleFollowers followers, Supplier<Participation> participation) {}
 
     @Override
     public boolean init(RpcOptions options) {
@@ -43,6 +45,7 @@ final class PromptRpcClient implements RpcClient {
     void use(Peers peers) {
         connector = peers.connector();
         followers = peers.followers();
+        participation = peers.participation();
     }
 
     @Override
@@ -88,6 +91,9 @@ final class PromptRpcClient implements RpcClient {
     public void invokeAsync(
             Endpoint endpoint, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws RemotingException {
+        if (!participation.get().sends(request)) {
+            throw new RemotingException("this member's disk is stalled or slow");
+        }
         if (request instanceof AppendEntriesRequest append) {
             append(
                     endpoint,

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
@@ -44,6 +45,7 @@ import org.slf4j.LoggerFactory;
  * log/                  the log store of all groups, see {@link LogStore}
  * snapshot/&lt;group&gt;/     position of the last purge; a received Raft snapshot until it is imported
  * committed             how far each log is known to be committed, see {@link CommitMarks}
+ * probe                 overwritten by {@link DiskProbe}
  * export/               Raft snapshots on their way to a follower; leftovers are removed at the start
  * </pre>
  */
@@ -70,6 +72,7 @@ public final class RaftConsensus implements Consensus {
     private final LogPurge purge;
     private final HeartbeatSender heartbeats;
     private final RaftRecovery recovery;
+    private final DiskFailover diskFailover;
     private volatile Supplier<Pacer> pacers = () -> Pacer.NONE;
     private boolean closed;
 
@@ -110,6 +113,8 @@ public final class RaftConsensus implements Consensus {
             store.close();
             throw e;
         }
+        diskFailover = new DiskFailover(port.endpoint(), replicas.values(), connector);
+        port.intercept(diskFailover::respond);
         purge = new LogPurge(settings, store, replicas.values());
         heartbeats = new HeartbeatSender(settings, replicas.values(), connector.connections());
         recovery = new RaftRecovery(new RaftRecovery.Parts(
@@ -245,7 +250,7 @@ public final class RaftConsensus implements Consensus {
         options.setFsm(replica.machine());
         ExportingSnapshotStorage.Sources sources =
                 new ExportingSnapshotStorage.Sources(replica.machine(), storageThreads, () -> pacers.get());
-        PromptRpcClient.Peers peers = new PromptRpcClient.Peers(connector, replica.followers());
+        PromptRpcClient.Peers peers = new PromptRpcClient.Peers(connector, replica.followers(), replica::participation);
         options.setServiceFactory(new GroupServices(logs, store, peers, exports(), sources));
         options.setLogUri("shared");
         options.setRaftMetaUri("shared");
@@ -307,6 +312,21 @@ public final class RaftConsensus implements Consensus {
     /** Paces the transfer of each later Raft snapshot with a pacer from the supplier. */
     public void paceSnapshots(Supplier<Pacer> snapshotPacers) {
         pacers = snapshotPacers;
+    }
+
+    /** Starts monitoring the disk, which also holds the store's database. The caller closes the monitor. */
+    public DiskMonitor monitorDisk(Path database) {
+        return new DiskMonitor(settings.directory(), database, store, diskFailover);
+    }
+
+    @Override
+    public DiskHealth diskHealth() {
+        return diskFailover.health();
+    }
+
+    @Override
+    public boolean avoidsLeadership() {
+        return diskFailover.avoidsLeadership();
     }
 
     /** The health of the task that purges the Raft log. */

@@ -2,8 +2,10 @@ package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
@@ -31,6 +33,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The node's Raft port, which serves JRaft's own requests and our envelopes. It binds to one IP address, regardless of
@@ -60,6 +63,7 @@ final class RaftPort implements AutoCloseable {
     private final Map<String, RpcProcessor<?>> processors = new HashMap<>();
     private final ChannelGroup channels = new DefaultChannelGroup(MemberNetwork.LOOPS.next(), true);
     private final List<ThreadPoolExecutor> pools;
+    private volatile UnaryOperator<Object> interceptor = request -> null;
 
     /** Listens at once; {@code onEnvelope} is called on network threads and must not block. */
     RaftPort(RaftSettings settings, HandshakeVerifier handshakeVerifier, BiConsumer<Envelope, RpcContext> onEnvelope) {
@@ -73,7 +77,7 @@ final class RaftPort implements AutoCloseable {
         pools = List.of(raft, snapshots, files);
         guard = new VoteGuard(settings.electionTimeoutMs(), System::nanoTime);
         List.of(
-                        new GuardedProcessors.Append(raft, guard, JRaftStateMachine::admitEntries),
+                        new GuardedProcessors.Append(raft, guard, RaftPort::admit),
                         new GuardedProcessors.Vote(
                                 raft,
                                 guard,
@@ -90,6 +94,16 @@ final class RaftPort implements AutoCloseable {
             listen();
         }
         NodeManager.getInstance().addAddress(endpoint);
+    }
+
+    private static boolean admit(RaftServerService replica, AppendEntriesRequest request) {
+        return JRaftStateMachine.admitEntries(replica, request)
+                && (request.getEntriesCount() == 0 || FollowerBacklog.tryMakeRoom((NodeImpl) replica));
+    }
+
+    /** Sets a function that returns the response to a member's request, or null to pass it on. It must not block. */
+    void intercept(UnaryOperator<Object> responder) {
+        interceptor = responder;
     }
 
     private void listen() {
@@ -128,6 +142,11 @@ final class RaftPort implements AutoCloseable {
 
     /** An envelope is handled on the network thread, so that a forwarded request waits for no other thread. */
     private void dispatch(Object request, RpcContext context) {
+        Object response = interceptor.apply(request);
+        if (response != null && handshakeVerifier.rejectionReason(context.getConnection()) == null) {
+            context.sendResponse(response);
+            return;
+        }
         if (request instanceof Envelope envelope) {
             if (envelope.kind() == Envelope.HEARTBEATS
                     && handshakeVerifier.rejectionReason(context.getConnection()) == null) {

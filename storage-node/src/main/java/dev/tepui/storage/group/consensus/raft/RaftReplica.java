@@ -1,6 +1,6 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
@@ -12,9 +12,7 @@ import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.task.OperationalException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,16 +40,16 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     private final Set<CompletableFuture<Void>> barriers = ConcurrentHashMap.newKeySet();
     private final Set<CompletableFuture<Void>> leadershipTransfers = ConcurrentHashMap.newKeySet();
 
-    /** The number of membership changes in progress. Until they end, the current configuration may be uncommitted. */
-    private final AtomicInteger changes = new AtomicInteger();
-
-    /** A member repeats its request during a long snapshot transfer, which JRaft would reject as a second change. */
-    private final Map<PeerId, CompletableFuture<Void>> additions = new ConcurrentHashMap<>();
-
     private final IdleFollowers followers = new IdleFollowers(() -> !barriers.isEmpty());
 
     private volatile NodeImpl node;
     private volatile LeaderLease lease;
+    private volatile MembershipChanges membership;
+    private volatile Participation participation = Participation.FULL;
+
+    /** The leader as of the last time that JRaft's lock was available; null if there was none. */
+    private volatile PeerId knownLeader;
+
     /**
      * The term in which this replica leads and has committed an entry, so that its state is up to date; otherwise 0.
      */
@@ -76,6 +75,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         lease = new LeaderLease(startedNode, suspendDetector, settings.electionTimeoutMs());
         node = startedNode;
         machine = startedMachine;
+        membership = new MembershipChanges(this, messenger, settings.electionTimeoutMs());
     }
 
     NodeImpl node() {
@@ -90,6 +90,28 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         return followers;
     }
 
+    /** Returns the latest configuration, which the caller must not change. */
+    Configuration configuration() {
+        return JRaftFields.configuration(node).getConf();
+    }
+
+    Participation participation() {
+        return participation;
+    }
+
+    /** A withdrawn replica ends its requests itself, because JRaft's threads may be waiting for the disk. */
+    void setParticipation(Participation next) {
+        participation = next;
+        if (isWithdrawn()) {
+            endRequests("the leader's disk is stalled or slow");
+        }
+    }
+
+    @Override
+    public boolean isWithdrawn() {
+        return participation != Participation.FULL;
+    }
+
     int identity() {
         return identity;
     }
@@ -101,7 +123,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     @Override
     public CompletionStage<Outcome> propose(byte[] command) {
-        if (stopped || leadTerm == 0) {
+        if (!isLeader()) {
             return CompletableFuture.completedFuture(new Rejected("not the leader"));
         }
         if (inFlight.incrementAndGet() > settings.proposalsInFlightMax()) {
@@ -150,8 +172,8 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
      */
     @Override
     public CompletionStage<Void> readBarrier() {
-        long leading = leadTerm;
-        if (stopped || leading == 0) {
+        long leading = leaderTerm();
+        if (leading == 0) {
             return CompletableFuture.failedFuture(new NotLeaderException(group));
         }
         if (holdsLease()) {
@@ -189,11 +211,26 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     @Override
     public Optional<String> leader() {
-        if (stopped) {
+        if (stopped || participation == Participation.NONE) {
             return Optional.empty();
         }
-        PeerId leader = node.getLeaderId();
-        return leader == null || leader.isEmpty() ? Optional.empty() : Optional.of(PeerIds.address(leader));
+        PeerId self = node.getNodeId().getPeerId();
+        PeerId leader = isLeader() ? self : pollLeader();
+        return leader == null || isWithdrawn() && leader.equals(self)
+                ? Optional.empty()
+                : Optional.of(PeerIds.address(leader));
+    }
+
+    private PeerId pollLeader() {
+        Lock lock = JRaftFields.readLock(node);
+        if (lock.tryLock()) {
+            try {
+                knownLeader = node.getLeaderId();
+            } finally {
+                lock.unlock();
+            }
+        }
+        return knownLeader;
     }
 
     @Override
@@ -203,12 +240,13 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     @Override
     public boolean isLeader() {
-        return leadTerm != 0 && !stopped;
+        return leaderTerm() != 0;
     }
 
     @Override
     public long leaderTerm() {
-        return stopped ? 0 : leadTerm;
+        long leading = leadTerm;
+        return leading == 0 || stopped || isWithdrawn() || !lease.leadsIn(leading) ? 0 : leading;
     }
 
     @Override
@@ -218,19 +256,13 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
             long applied = machine.delegate().applied().index();
             return new Status(group, "ERROR", null, term, applied, applied, List.of());
         }
-        try {
-            Configuration configuration = node.getCurrentConf();
-            long applied = node.getLastAppliedLogIndex();
-            long committed = Math.max(applied, node.getLastCommittedIndex());
-            List<String> peers = PeerIds.addresses(configuration.listPeers());
-            String role = role(state, configuration);
-            return new Status(group, role, leader().orElse(null), term, applied, committed, peers);
-        } catch (IllegalStateException e) {
-            // JRaft throws this when the node stopped meanwhile.
-            LOG.debug("the replica stopped while its status was being read group={}", group, e);
-            long applied = machine.delegate().applied().index();
-            return new Status(group, "ERROR", null, term, applied, applied, List.of());
-        }
+        Configuration configuration = configuration();
+        FSMCaller applier = JRaftFields.applier(node);
+        long applied = applier.getLastAppliedIndex();
+        long committed = Math.max(applied, applier.getLastCommittedIndex());
+        List<String> peers = PeerIds.addresses(configuration.listPeers());
+        String role = role(isWithdrawn() ? State.STATE_FOLLOWER : state, configuration);
+        return new Status(group, role, leader().orElse(null), term, applied, committed, peers);
     }
 
     private String role(State state, Configuration configuration) {
@@ -246,13 +278,15 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     @Override
     public CompletionStage<Void> transferLeadership(String address) {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        if (leadTerm == 0 || stopped) {
+        if (!isLeader()) {
             result.completeExceptionally(new NotLeaderException(group));
             return result;
         }
-        PeerId target = PeerId.ANY_PEER;
-        if (address != null) {
-            Optional<PeerId> member = PeerIds.find(node.getCurrentConf().listPeers(), address);
+        PeerId target;
+        if (address == null) {
+            target = PeerId.ANY_PEER;
+        } else {
+            Optional<PeerId> member = PeerIds.find(configuration().listPeers(), address);
             if (member.isEmpty()) {
                 result.completeExceptionally(
                         new IllegalArgumentException(address + " is not a voter of " + Replica.nameOf(group)));
@@ -265,6 +299,12 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
             }
         }
         leadershipTransfers.add(result);
+        RaftThreads.execute(() -> beginTransfer(target, result));
+        result.orTimeout(2L * settings.electionTimeoutMs(), TimeUnit.MILLISECONDS);
+        return result.whenComplete((done, failure) -> leadershipTransfers.remove(result));
+    }
+
+    private void beginTransfer(PeerId target, CompletableFuture<Void> result) {
         com.alipay.sofa.jraft.Status status = node.transferLeadershipTo(target);
         if (!status.isOk()) {
             result.completeExceptionally(new OperationalException(
@@ -272,158 +312,41 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         } else if (target.equals(node.getNodeId().getPeerId())) {
             result.complete(null);
         }
-        result.orTimeout(2L * settings.electionTimeoutMs(), TimeUnit.MILLISECONDS);
-        return result.whenComplete((done, failure) -> leadershipTransfers.remove(result));
     }
 
     @Override
     public CompletionStage<Set<String>> voters() {
-        return settledPeers().thenApply(peers -> Set.copyOf(PeerIds.addresses(peers)));
+        return membership.voters();
     }
 
     @Override
     public CompletionStage<List<String>> identities() {
-        return settledPeers()
-                .thenApply(
-                        peers -> peers.stream().map(PeerId::toString).sorted().toList());
+        return membership.identities();
     }
 
-    private CompletionStage<List<PeerId>> settledPeers() {
-        return confirmLeadership().thenCompose(ignored -> {
-            if (changes.get() > 0) {
-                return CompletableFuture.failedFuture(new OperationalException("a membership change is in progress"));
-            }
-            // The order matters: the configuration read here is committed if no change is in progress afterwards.
-            List<PeerId> peers = node.getCurrentConf().listPeers();
-            return awaitStableConfiguration().thenApply(nothingInFlight -> peers);
-        });
+    @Override
+    public CompletionStage<Void> removeMember(String address) {
+        return membership.removeMember(address);
+    }
+
+    @Override
+    public CompletionStage<Void> addMember(String address) {
+        return membership.addMember(address);
+    }
+
+    @Override
+    public CompletionStage<Void> setLearners(List<String> addresses) {
+        return membership.setLearners(addresses);
+    }
+
+    @Override
+    public List<String> learners() {
+        return stopped ? List.of() : PeerIds.addresses(configuration().listLearners());
     }
 
     @Override
     public void campaign() {
         new FirstElection(group, node, messenger).begin();
-    }
-
-    /**
-     * Like {@link #readBarrier}, but for callers that change the membership next. JRaft completes a barrier while it
-     * holds the lock that such changes need.
-     */
-    private CompletionStage<Void> confirmLeadership() {
-        return readBarrier()
-                .thenApplyAsync(ignored -> null, task -> Thread.ofVirtual().start(task));
-    }
-
-    /**
-     * Completes when no configuration change is in progress, including one that an earlier leader began and this one
-     * must finish. JRaft performs every change, even of a single member, in two entries (joint consensus), and the old
-     * members still count until the second is committed. JRaft reveals this only to callers that request a change, so
-     * this requests a no-op: removing the leader from the learners.
-     */
-    private CompletionStage<Void> awaitStableConfiguration() {
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        start(result, done -> node.removeLearners(List.of(node.getNodeId().getPeerId()), done));
-        return result;
-    }
-
-    @Override
-    public CompletionStage<Void> removeMember(String address) {
-        return voters().thenCompose(voters -> {
-            if (!voters.contains(address)) {
-                return CompletableFuture.completedFuture(null);
-            }
-            return PeerIds.find(node.getCurrentConf().listPeers(), address)
-                    .map(member -> change(done -> node.removePeer(member, done)))
-                    .orElseGet(() -> CompletableFuture.failedFuture(
-                            new OperationalException(address + " is already being removed")));
-        });
-    }
-
-    @Override
-    public CompletionStage<Void> addMember(String address) {
-        Duration timeout = Duration.ofMillis(2L * settings.electionTimeoutMs());
-        return confirmLeadership().thenCompose(ignored -> {
-            changes.incrementAndGet();
-            return messenger
-                    .identity(address, group, timeout)
-                    // JRaft may send the new member a request and block on the response while it adds the member.
-                    .thenComposeAsync(
-                            found -> addOnce(PeerIds.peer(address, found), address),
-                            task -> Thread.ofVirtual().start(task))
-                    .whenComplete((done, failure) -> changes.decrementAndGet());
-        });
-    }
-
-    private CompletionStage<Void> addOnce(PeerId peer, String address) {
-        additions.values().removeIf(CompletableFuture::isDone);
-        return additions.computeIfAbsent(peer, absent -> add(peer, address).toCompletableFuture());
-    }
-
-    private CompletionStage<Void> add(PeerId peer, String address) {
-        Optional<PeerId> member = PeerIds.find(node.getCurrentConf().listPeers(), address);
-        if (member.isEmpty()) {
-            // JRaft fails at once if there is no connection yet, and this member may have only just returned.
-            return reach(peer).thenCompose(reached -> change(done -> node.addPeer(peer, done)));
-        }
-        return member.get().equals(peer)
-                ? awaitStableConfiguration()
-                : CompletableFuture.failedFuture(new OperationalException(address
-                        + " has lost its data; remove it from " + Replica.nameOf(group) + " before adding it again"));
-    }
-
-    private CompletionStage<Void> reach(PeerId peer) {
-        return GroupServices.of(node)
-                .connector()
-                .connectWithRetries(peer.getEndpoint())
-                .orTimeout(2L * settings.electionTimeoutMs(), TimeUnit.MILLISECONDS);
-    }
-
-    @Override
-    public List<String> learners() {
-        return stopped ? List.of() : PeerIds.addresses(node.getCurrentConf().listLearners());
-    }
-
-    @Override
-    public CompletionStage<Void> setLearners(List<String> addresses) {
-        if (leadTerm == 0 || stopped) {
-            return CompletableFuture.failedFuture(new NotLeaderException(group));
-        }
-        List<PeerId> wanted = addresses.stream()
-                .map(address -> PeerIds.peer(address, PeerIds.BOOTSTRAPPER))
-                .toList();
-        if (Set.copyOf(wanted).equals(node.getCurrentConf().getLearners())) {
-            return CompletableFuture.completedFuture(null);
-        }
-        // JRaft rejects an empty list of new learners.
-        return wanted.isEmpty()
-                ? change(done -> node.removeLearners(node.getCurrentConf().listLearners(), done))
-                : change(done -> node.resetLearners(wanted, done));
-    }
-
-    private interface Change {
-        void start(Closure done);
-    }
-
-    private CompletionStage<Void> change(Change change) {
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        changes.incrementAndGet();
-        CompletionStage<Void> counted = result.whenComplete((done, failure) -> changes.decrementAndGet());
-        start(result, change);
-        return counted;
-    }
-
-    private void start(CompletableFuture<Void> result, Change change) {
-        try {
-            change.start(status -> {
-                if (status.isOk()) {
-                    result.complete(null);
-                } else {
-                    result.completeExceptionally(new OperationalException(
-                            "cannot change the members of " + Replica.nameOf(group) + ": " + status.getErrorMsg()));
-                }
-            });
-        } catch (RuntimeException e) {
-            result.completeExceptionally(e);
-        }
     }
 
     @Override
@@ -484,9 +407,13 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        outstanding.forEach(proposal -> proposal.complete(new Unknown("stopping")));
+        endRequests("stopping");
+    }
+
+    private void endRequests(String reason) {
+        outstanding.forEach(proposal -> proposal.complete(new Unknown(reason)));
         barriers.forEach(barrier -> barrier.completeExceptionally(new NotLeaderException(group)));
         leadershipTransfers.forEach(
-                transferLeadership -> transferLeadership.completeExceptionally(new OperationalException("stopping")));
+                transferLeadership -> transferLeadership.completeExceptionally(new OperationalException(reason)));
     }
 }

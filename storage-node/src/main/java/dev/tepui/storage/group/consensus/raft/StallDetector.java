@@ -40,7 +40,9 @@ final class StallDetector {
     /** Blocks. */
     void check(long nowMillis) {
         marks.advance(replica.group(), applied(), completeUntilMillis(nowMillis));
-        if (replica.leader().isPresent() || replica.machine().failure() != null) {
+        if (replica.leader().isPresent()
+                || replica.isWithdrawn()
+                || replica.machine().failure() != null) {
             leaderSeenNanos = System.nanoTime();
             stalled = null;
         } else if (System.nanoTime() - leaderSeenNanos >= stalledAfterNanos) {

@@ -297,6 +297,11 @@ public final class RocksStore implements Store {
         }
     }
 
+    /** Returns the directory of the table files. */
+    public Path databaseDirectory() {
+        return directory.database();
+    }
+
     /** Paces each later export with a pacer from the supplier. */
     public void paceExports(Supplier<Pacer> pacers) {
         exportPacers = pacers;

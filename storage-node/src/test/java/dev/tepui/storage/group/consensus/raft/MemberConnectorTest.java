@@ -47,7 +47,7 @@ class MemberConnectorTest {
             Endpoint member = PeerIds.endpoint(pool.members.getFirst().address);
             connector.connectWithRetries(member).get(20, TimeUnit.SECONDS);
             PromptRpcClient client = new PromptRpcClient();
-            client.use(new PromptRpcClient.Peers(connector, new IdleFollowers(() -> false)));
+            client.use(new PromptRpcClient.Peers(connector, new IdleFollowers(() -> false), () -> Participation.FULL));
             connector
                     .connections()
                     .find(member)

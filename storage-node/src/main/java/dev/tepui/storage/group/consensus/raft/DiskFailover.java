@@ -1,0 +1,122 @@
+package dev.tepui.storage.group.consensus.raft;
+
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import com.alipay.sofa.jraft.util.Endpoint;
+import dev.tepui.storage.group.consensus.DiskHealth;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Withdraws the replicas of a member whose disk is stalled or slow. A leadership transfer would need that disk for a
+ * vote, and JRaft's lock. So a withdrawn leader only stops sending, and the other voters elect another. Non-blocking.
+ */
+final class DiskFailover {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskFailover.class);
+    private static final ErrorResponse REJECTION = ErrorResponse.newBuilder()
+            .setErrorCode(RaftError.EBUSY.getNumber())
+            .setErrorMsg("the member's disk is stalled or slow")
+            .build();
+
+    private final Endpoint self;
+    private final Collection<RaftReplica> replicas;
+    private final PeerDisks peers;
+    private final Map<RaftReplica, WithdrawalPolicy> policies = new HashMap<>();
+    private volatile DiskHealth health = DiskHealth.HEALTHY;
+    private volatile boolean avoidsLeadership;
+
+    /** The withdrawn replicas, by JRaft's name of their group. */
+    private volatile Map<String, Participation> withdrawn = Map.of();
+
+    /** Creates the failover for a live view of the member's replicas. */
+    DiskFailover(Endpoint self, Collection<RaftReplica> replicas, MemberConnector connector) {
+        this.self = self;
+        this.replicas = replicas;
+        this.peers = new PeerDisks(connector);
+    }
+
+    DiskHealth health() {
+        return health;
+    }
+
+    boolean avoidsLeadership() {
+        return avoidsLeadership;
+    }
+
+    /** Acts on one poll of the disk. One thread at a time calls it. */
+    void update(DiskHealth own) {
+        health = own;
+        Map<Endpoint, DiskHealth> others = peers.poll(own.isHealthy() ? Set.of() : otherVoters());
+        avoidsLeadership = others.values().stream().anyMatch(DiskHealth::isHealthy);
+        if (own.isHealthy() && withdrawn.isEmpty()) {
+            policies.clear();
+            return;
+        }
+        policies.keySet().retainAll(replicas);
+        Map<String, Participation> next = new HashMap<>();
+        for (RaftReplica replica : replicas) {
+            replica.setParticipation(decide(replica, others));
+            if (replica.isWithdrawn()) {
+                next.put(PeerIds.groupName(replica.group()), replica.participation());
+            }
+        }
+        if (next.size() > withdrawn.size()) {
+            LOG.warn("leaving leadership and reads to members with better disks groups={}", next.size());
+        } else if (next.isEmpty() && !withdrawn.isEmpty()) {
+            LOG.info(
+                    "the replicas may lead and serve reads again disk={}",
+                    own.state().label());
+        }
+        withdrawn = next;
+    }
+
+    private Set<Endpoint> otherVoters() {
+        return replicas.stream()
+                .flatMap(replica -> replica.configuration().listPeers().stream())
+                .map(PeerId::getEndpoint)
+                .filter(voter -> !voter.equals(self))
+                .collect(Collectors.toSet());
+    }
+
+    private Participation decide(RaftReplica replica, Map<Endpoint, DiskHealth> others) {
+        List<PeerId> voters = replica.configuration().listPeers();
+        List<DiskHealth> disks = voters.stream()
+                .map(voter -> others.get(voter.getEndpoint()))
+                .filter(Objects::nonNull)
+                .toList();
+        return policies.computeIfAbsent(replica, absent -> new WithdrawalPolicy())
+                .poll(health, disks, voters.size(), replica.leader().isPresent());
+    }
+
+    /** Returns the response to a poll of the disk or to a request that a withdrawn replica rejects; otherwise null. */
+    Object respond(Object request) {
+        if (request instanceof Envelope envelope) {
+            return envelope.kind() == Envelope.DISK_HEALTH ? PeerDisks.response(health) : null;
+        }
+        boolean accepts = withdrawn.isEmpty()
+                || withdrawn.getOrDefault(groupOf(request), Participation.FULL).accepts(request);
+        return accepts ? null : REJECTION;
+    }
+
+    private static String groupOf(Object request) {
+        return switch (request) {
+            case AppendEntriesRequest append -> append.getGroupId();
+            case RequestVoteRequest vote -> vote.getGroupId();
+            case TimeoutNowRequest transfer -> transfer.getGroupId();
+            case InstallSnapshotRequest snapshot -> snapshot.getGroupId();
+            default -> "";
+        };
+    }
+}
