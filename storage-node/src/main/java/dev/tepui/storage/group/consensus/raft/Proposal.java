@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import dev.tepui.storage.group.consensus.Replica;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * An in-flight Raft proposal; completes exactly once.
@@ -18,9 +19,22 @@ final class Proposal extends CompletableFuture<Replica.Outcome> implements Closu
     private static final String NOT_LEADER = "Is not leader.";
     private static final String OTHER_TERM = "expected_term=";
 
-    /** Completes with the command's log index and the state machine's reply. */
-    void applied(long index, byte[] reply) {
-        complete(new Replica.Applied(index, reply));
+    /**
+     * JRaft retains all proposals until it has applied the last committed one, so they must not retain their replies.
+     */
+    private final AtomicReference<byte[]> reply = new AtomicReference<>();
+
+    /** Completes with the command's log index. Only {@link #withReply} has the state machine's reply. */
+    void applied(long index, byte[] result) {
+        reply.set(result);
+        complete(new Replica.Applied(index, null));
+    }
+
+    /** Returns the complete outcome. Call it once. */
+    CompletableFuture<Replica.Outcome> withReply() {
+        return thenApply(outcome -> outcome instanceof Replica.Applied applied
+                ? new Replica.Applied(applied.index(), reply.getAndSet(null))
+                : outcome);
     }
 
     @Override

@@ -133,7 +133,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         long began = System.nanoTime();
         Proposal proposal = new Proposal();
         outstanding.add(proposal);
-        CompletionStage<Outcome> result = proposal.whenComplete((outcome, failure) -> {
+        CompletionStage<Outcome> result = proposal.withReply().whenComplete((outcome, failure) -> {
             outstanding.remove(proposal);
             inFlight.decrementAndGet();
             if (outcome instanceof Applied) {
