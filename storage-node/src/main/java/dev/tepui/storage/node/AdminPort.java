@@ -71,7 +71,7 @@ final class AdminPort {
         new TakeoverAdmin(new TableHoldGate(tables, groups, backups.hasObjectStore()), configuration.region())
                 .register(routes);
         new MemberAdmin(status, pool.membership(), pool.leadership()).register(routes);
-        new RecoveryAdmin(pool.recovery(), pool.placements()).register(routes, status);
+        new RecoveryAdmin(pool.recovery(), pool.poisonEntries(), pool.placements()).register(routes, status);
         new PlacementAdmin(tables, groups, pool.placements(), pool.placements()::poolVersion).register(routes, fences);
         new TableAdmin(tables, backups, states, definitions).register(routes, fences);
         new BackupAdmin(tables, groups, backups, configuration.region()).register(routes, fences);

@@ -7,6 +7,7 @@ import dev.tepui.storage.node.metrics.HotKeyMetrics;
 import dev.tepui.storage.node.metrics.MigrationMetrics;
 import dev.tepui.storage.node.metrics.NodeMetrics;
 import dev.tepui.storage.node.metrics.RecoveryMetrics;
+import dev.tepui.storage.node.metrics.StoppedGroupMetrics;
 import dev.tepui.storage.node.metrics.TableLimitMetrics;
 import dev.tepui.storage.node.metrics.TableSizeMetrics;
 import dev.tepui.storage.node.metrics.WritePathMetrics;
@@ -44,6 +45,7 @@ record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, Boo
                 pool.clock()::ownAheadMillis,
                 Node.version())));
         metrics.register(new WritePathMetrics(statistics.writePath()));
+        metrics.register(new StoppedGroupMetrics(pool.poisonEntries()::stops));
         metrics.register(new AdmissionMetrics(pool.router().admission()));
         metrics.register(new TableSizeMetrics(
                 new TableSizeMetrics.Sources(pool.locals()::catalogue, pool.router(), pool::leads, pool.locals())));

@@ -34,13 +34,17 @@ import dev.tepui.storage.pool.placement.RequestFactory;
 import dev.tepui.storage.pool.placement.RetryLimits;
 import dev.tepui.storage.pool.placement.Router;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.pool.poison.PoisonEntries;
+import dev.tepui.storage.pool.poison.StoppedReplicas;
 import dev.tepui.storage.pool.protection.ProtectedGroups;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.pool.protection.VectorWrites;
 import dev.tepui.storage.task.Machine;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
@@ -92,6 +96,8 @@ public final class PoolMember implements AutoCloseable {
     private final CatchUpTracker catchUp;
     private final Membership membership;
     private final ForcedRecovery recovery;
+    private final StoppedReplicas stopped;
+    private final PoisonEntries poisonEntries;
     private final LoadReports loads;
     private final LeadershipBalancer leadership;
     private final Tables tables;
@@ -128,17 +134,20 @@ public final class PoolMember implements AutoCloseable {
         groups = protectedGroups();
         catchUp = new CatchUpTracker(router::barrier, locals::appliedIndex, parts.scheduler());
         locals.setCatchUpTracker(catchUp);
+        stopped = new StoppedReplicas(
+                locals, consensus, parts.store(), parts.directory().poison());
         Membership.Parts members = new Membership.Parts(
                 placements,
                 parts.self(),
                 parts.directory(),
                 consensus,
-                locals,
+                stopped,
                 parts.scheduler(),
                 blocking,
                 parts.ready());
         membership = new Membership(members);
         recovery = new ForcedRecovery(members, locals);
+        poisonEntries = new PoisonEntries(members, stopped, locals::catalogue);
         locals.onSplit(membership::onSplit);
         loads = new LoadReports(new LoadReports.Parts(
                 placements,
@@ -170,6 +179,7 @@ public final class PoolMember implements AutoCloseable {
     private void registerHandlers() {
         new ForwardedRequests(router).registerHandlers(messages);
         membership.registerHandlers(messages);
+        poisonEntries.registerHandlers(messages);
         clock.registerHandlers(messages);
         resourcePressure.registerHandlers(messages);
         capacityClient.registerHandlers(messages);
@@ -273,6 +283,7 @@ public final class PoolMember implements AutoCloseable {
     /** Starts monitoring the pool's leaders, clocks and disks. {@link Membership#start} joins the pool. */
     public void start() {
         recovery.start();
+        poisonEntries.start();
         leadership.start();
         clock.start();
         resourcePressure.start();
@@ -299,8 +310,11 @@ public final class PoolMember implements AutoCloseable {
         List<Replica.Status> replicas = replicas();
         // A client may send requests as soon as this node reports ready, so the replicas must serve by then.
         locals.refresh(replicas);
-        List<Integer> expected = membership.localGroups();
+        Set<Integer> poisoned = stopped.entries().keySet();
+        List<Integer> expected = new ArrayList<>(membership.localGroups());
+        expected.removeAll(poisoned);
         Readiness readiness = Readiness.of(membership.phase(), expected, replicas, catchUp::wasCaughtUp)
+                .withStopped(poisoned)
                 .withDisk(parts.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
         if (readiness.ready()) {
             return readiness;
@@ -328,6 +342,10 @@ public final class PoolMember implements AutoCloseable {
     /** This member's part in forced recoveries. */
     public ForcedRecovery recovery() {
         return recovery;
+    }
+
+    public PoisonEntries poisonEntries() {
+        return poisonEntries;
     }
 
     /** Whether the leader of a group is on this node. */
@@ -465,6 +483,7 @@ public final class PoolMember implements AutoCloseable {
         catchUp.close();
         membership.close();
         recovery.close();
+        poisonEntries.close();
         router.close();
     }
 

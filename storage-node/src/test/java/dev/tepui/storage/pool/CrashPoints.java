@@ -10,6 +10,7 @@ import dev.tepui.storage.group.store.memory.MemoryStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,9 @@ final class CrashPoints {
     private Step next;
     private int group;
     private volatile String mistake;
+
+    /** While it is set, reading a key that contains this text fails, as a bug in a transition would. */
+    volatile String poison;
 
     /** Called when the member restarts. */
     synchronized void begin() {
@@ -89,6 +93,12 @@ final class CrashPoints {
                     && Thread.currentThread().getName().startsWith("membership")
                     && !PendingBootstrap.all(guarded).isEmpty()) {
                 at(Step.BEFORE_FLUSH, group);
+            }
+            String failing = poison;
+            if (failing != null
+                    && method.getName().equals("get")
+                    && new String((byte[]) arguments[1], StandardCharsets.ISO_8859_1).contains(failing)) {
+                throw new Died();
             }
             try {
                 return method.invoke(guarded, arguments);

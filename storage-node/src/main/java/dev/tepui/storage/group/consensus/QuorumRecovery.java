@@ -54,4 +54,12 @@ public interface QuorumRecovery {
      * @param applied what its state machine has applied and flushed
      */
     void bootstrapAlone(int group, StateMachine.Position applied);
+
+    /** Returns the log of a group whose replica is not running; an empty one if this member has none. Blocks. */
+    StoppedLog log(int group);
+
+    /**
+     * The highest index that a replica had applied at a {@link #checkReplicas}, including those of earlier processes.
+     */
+    long everApplied(int group);
 }

@@ -75,6 +75,16 @@ public final class CommandCodec {
         return new Request(id, baseIndex, atMillis, attempt, command);
     }
 
+    /** Returns where the command starts in an encoded request. The bytes before it differ between retries. */
+    public static int commandOffset(byte[] request) {
+        BinaryReader in = open(request, "request");
+        TransactionCodec.getId(in);
+        in.getVarint();
+        in.getLong();
+        int afterHeader = in.position();
+        return Attempt.get(CommandKind.get(in), in) == null ? afterHeader : in.position();
+    }
+
     static Command get(CommandKind kind, BinaryReader in) {
         return switch (kind) {
             case PUT_ITEM, DELETE_ITEM, UPDATE_ITEM, CHECK_ITEM, SERVICE_RULES, BOUNDED_RULES ->

@@ -1,12 +1,15 @@
 package dev.tepui.storage.node.admin;
 
 import dev.tepui.admin.QuorumState;
+import dev.tepui.admin.StoppedGroup;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.PlacementCodec;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import dev.tepui.storage.pool.membership.ForcedRecovery;
+import dev.tepui.storage.pool.poison.PoisonEntries;
+import dev.tepui.storage.pool.poison.PoisonEntry;
 import java.util.Base64;
 import java.util.List;
 
@@ -14,7 +17,7 @@ import java.util.List;
 final class RecoveryJson {
     private RecoveryJson() {}
 
-    static QuorumState describe(ForcedRecovery.State state, Placement placement) {
+    static QuorumState describe(ForcedRecovery.State state, Placement placement, List<PoisonEntries.Stop> stops) {
         RecoveryPlan plan = state.plan();
         return new QuorumState(
                 state.epoch(),
@@ -30,7 +33,20 @@ final class RecoveryJson {
                 plan == null
                         ? null
                         : new dev.tepui.admin.RecoveryPlan(
-                                plan.epoch(), plan.members(), plan.survivors(), encode(plan.placement())));
+                                plan.epoch(), plan.members(), plan.survivors(), encode(plan.placement())),
+                stops.stream().map(RecoveryJson::describe).toList());
+    }
+
+    private static StoppedGroup describe(PoisonEntries.Stop stop) {
+        PoisonEntry entry = stop.entry();
+        return new StoppedGroup(
+                entry.group(),
+                entry.index(),
+                entry.command().operation(),
+                stop.tables(),
+                entry.token(),
+                stop.source(),
+                stop.obstacle());
     }
 
     /** Throws {@link IllegalArgumentException} for an invalid plan. */

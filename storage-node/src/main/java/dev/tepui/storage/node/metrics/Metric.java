@@ -185,6 +185,7 @@ public enum Metric {
             "group"),
     RAFT_LAG_ENTRIES(
             "tepui_raft_lag_entries", "Committed Raft log entries that the replica has not applied yet.", "group"),
+    GROUP_STOPPED("tepui_group_stopped", "1 while a poison entry stops the replica; otherwise absent.", "group"),
     RAFT_PROPOSALS_IN_FLIGHT(
             "tepui_raft_proposals_in_flight",
             "Raft proposals of the replica that have not completed, including those that other members" + " forwarded.",

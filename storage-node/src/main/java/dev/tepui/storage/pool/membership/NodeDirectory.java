@@ -27,6 +27,7 @@ import java.util.List;
  * keys/    with what a member encrypts its files, if it does
  * scratch/ what is sorted while archives are read; emptied at each start
  * attempts/ the parts of jobs that the process is running; may be deleted
+ * poison/  log entries that have failed to apply
  * hnsw/    saved HNSW indexes; may be deleted
  * rights   what roles in Kubernetes have allowed last; may be deleted
  * </pre>
@@ -96,7 +97,7 @@ public final class NodeDirectory implements AutoCloseable {
                 recovery = found;
                 return;
             }
-            for (Path part : List.of(store(), raft(), keys(), attempts(), hnsw(), root.resolve("node"))) {
+            for (Path part : List.of(store(), raft(), keys(), attempts(), poison(), hnsw(), root.resolve("node"))) {
                 DirectoryTrees.delete(part);
             }
             DurableFiles.syncDirectory(root);
@@ -151,6 +152,11 @@ public final class NodeDirectory implements AutoCloseable {
     /** Returns the directory in which the process records the job parts that it is running. */
     public Path attempts() {
         return root.resolve("attempts");
+    }
+
+    /** Returns the directory that records log entries that have failed to apply. */
+    public Path poison() {
+        return root.resolve("poison");
     }
 
     /** Returns the directory that caches HNSW indexes. */

@@ -4,6 +4,7 @@ import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.Replica;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -86,10 +87,18 @@ public record Readiness(List<String> reasons, boolean lacksOnlyLeaders, boolean 
             return this;
         }
         String reason = "the disk is " + disk.state().label();
-        if (isWithdrawn) {
-            return not(reason);
-        }
-        List<String> all = Stream.concat(Stream.of(reason), reasons.stream()).toList();
+        return isWithdrawn ? not(reason) : stillInService(Stream.of(reason));
+    }
+
+    /** Returns the result for a node on which poison entries have stopped these groups. It serves the others. */
+    public Readiness withStopped(Set<Integer> groups) {
+        return groups.isEmpty()
+                ? this
+                : stillInService(groups.stream().map(group -> Replica.nameOf(group) + " is stopped at a poison entry"));
+    }
+
+    private Readiness stillInService(Stream<String> more) {
+        List<String> all = Stream.concat(more, reasons.stream()).toList();
         return new Readiness(all, ready() || lacksOnlyLeaders, isStalled);
     }
 

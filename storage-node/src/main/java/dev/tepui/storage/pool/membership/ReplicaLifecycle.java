@@ -7,6 +7,7 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -112,9 +113,9 @@ final class ReplicaLifecycle {
         boolean initial = bootstrap || isLearner(group);
         List<String> voters = initial ? addresses(bootstrappers(placement, group)) : List.of();
         List<String> learners = initial ? addresses(placement.learners(group)) : List.of();
-        StateMachine state = parts.replicas().open(group);
+        Optional<StateMachine> opened = parts.replicas().openToRun(group);
         try {
-            parts.consensus().start(new GroupSpec(group, voters, learners, state));
+            opened.ifPresent(state -> parts.consensus().start(new GroupSpec(group, voters, learners, state)));
         } catch (RuntimeException failure) {
             parts.replicas().close(group);
             throw failure;

@@ -54,7 +54,17 @@ public enum MessageKind {
     /** Requests a batch for an idle instance of a function. From pool version 12. */
     FUNCTION_CLAIM(82),
     /** Reports the result of an invocation to the member that waits for it. From pool version 12. */
-    FUNCTION_RESULT(83);
+    FUNCTION_RESULT(83),
+    /** Asks a member whether it has applied a poison entry. */
+    ENTRY_STATE(90),
+    /** Asks a member to stop its replica before a poison entry. */
+    ENTRY_HOLD(91),
+    /** Asks a member to export a group for the sender, whose replica is stopped. */
+    STATE_EXPORT(92),
+    /** Requests a part of an exported file. */
+    STATE_CHUNK(93),
+    /** Asks a member to delete its export for the sender. */
+    STATE_RELEASE(94);
 
     private static final CodeTable<MessageKind> CODES = CodeTable.of(MessageKind.class, kind -> kind.code);
 

@@ -60,6 +60,7 @@ final class IdleMember {
                         new RegionCaMetrics(() -> RegionPeers.NONE, () -> 0),
                         new CertificateMetrics(() -> new TlsState(null, null, null), () -> 0),
                         new MigrationMetrics(List::of, () -> 0),
+                        new StoppedGroupMetrics(List::of),
                         new TaskMetrics(List::of))
                 .forEach(registry::register);
         ProcessMetrics.register(registry);

@@ -7,6 +7,7 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.StoppedLog;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.task.OperationalException;
@@ -19,7 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The consensus engine of one simulated process. It does not support forced recovery. */
@@ -182,5 +185,39 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
     public void close() {
         groups.members.remove(address, this);
         List.copyOf(replicas.keySet()).forEach(this::stop);
+    }
+
+    @Override
+    public long everApplied(int group) {
+        throw new UnsupportedOperationException("poison entries are not simulated");
+    }
+
+    /** An entry that fails to apply fails the whole run, so no replica needs its log while it is stopped. */
+    @Override
+    public StoppedLog log(int group) {
+        return new EmptyLog();
+    }
+
+    private record EmptyLog() implements StoppedLog {
+
+        @Override
+        public long lastIndex() {
+            return 0;
+        }
+
+        @Override
+        public boolean reaches(long applied, StateMachine.Position position) {
+            return false;
+        }
+
+        @Override
+        public void replay(long after, long upTo, Consumer<List<StateMachine.Entry>> apply) {
+            throw new UnsupportedOperationException("poison entries are not simulated");
+        }
+
+        @Override
+        public int erase(long fromIndex, Predicate<byte[]> commands) {
+            throw new UnsupportedOperationException("poison entries are not simulated");
+        }
     }
 }

@@ -160,7 +160,18 @@ final class GroupLogStorage implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> entries) {
         long last = entries.isEmpty() ? UNCHANGED : entries.getLast().getId().getIndex();
-        boolean written = tryWrite("append", last, batch -> {
+        boolean written = tryPut("append", last, entries);
+        lastAppended = written && !entries.isEmpty() ? entries.getLast() : null;
+        return written ? entries.size() : 0;
+    }
+
+    /** Replaces existing entries while the replica is stopped. */
+    boolean tryOverwrite(List<LogEntry> entries) {
+        return tryPut("overwrite", UNCHANGED, entries);
+    }
+
+    private boolean tryPut(String operation, long lastIndex, List<LogEntry> entries) {
+        return tryWrite(operation, lastIndex, batch -> {
             for (LogEntry entry : entries) {
                 byte[] key = key(entry.getId().getIndex());
                 byte[] value = encoder.encode(entry);
@@ -170,8 +181,6 @@ final class GroupLogStorage implements LogStorage {
                 }
             }
         });
-        lastAppended = written && !entries.isEmpty() ? entries.getLast() : null;
-        return written ? entries.size() : 0;
     }
 
     @Override

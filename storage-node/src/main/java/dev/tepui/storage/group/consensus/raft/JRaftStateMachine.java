@@ -20,10 +20,12 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.storage.task.OperationalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -138,7 +140,9 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     /** Applies committed entries that JRaft does not know to be committed. It skips them when it learns that. */
     synchronized void applyCommitted(List<StateMachine.Entry> entries) {
-        delegate.applyAll(entries);
+        if (!apply(entries, Collections.nCopies(entries.size(), null))) {
+            throw new OperationalException("cannot apply committed entries: " + failure);
+        }
     }
 
     /** Why this replica stopped, or null. */

@@ -66,6 +66,17 @@ final class LogReplay {
         }
     }
 
+    long lastIndex() {
+        return log.getLastLogIndex();
+    }
+
+    /** Replaces existing entries atomically. */
+    void overwrite(List<LogEntry> entries) {
+        if (!log.tryOverwrite(entries)) {
+            throw new StoreException("cannot write the Raft log of " + Replica.nameOf(group), null);
+        }
+    }
+
     private LogEntry entry(long index) {
         LogEntry entry = log.getEntry(index);
         if (entry == null) {

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.StoppedLog;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.Collection;
@@ -96,6 +97,18 @@ final class RaftRecovery implements QuorumRecovery {
         Consensus.Bootstrap bootstrap =
                 new Consensus.Bootstrap(group, group, applied.index(), List.of(self.toString()));
         parts.emptiedLog().apply(group).write(bootstrap, self.getIdx());
+    }
+
+    @Override
+    public StoppedLog log(int group) {
+        return new RaftStoppedLog(
+                new LogReplay(parts.store(), group),
+                parts.settings().directory().resolve("snapshot").resolve(Integer.toString(group)));
+    }
+
+    @Override
+    public long everApplied(int group) {
+        return marks.of(group).committed().index();
     }
 
     /** A replica has been removed from this member. */

@@ -1,0 +1,75 @@
+package dev.tepui.storage.group.consensus.raft;
+
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.StoppedLog;
+import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.group.store.StoreException;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** @param snapshots the directory of the group's Raft snapshots */
+record RaftStoppedLog(LogReplay log, Path snapshots) implements StoppedLog {
+
+    @Override
+    public long lastIndex() {
+        return log.lastIndex();
+    }
+
+    @Override
+    public boolean reaches(long applied, StateMachine.Position position) {
+        return log.contains(position) && applied >= snapshotIndex();
+    }
+
+    /** The commands up to this index may have been purged. */
+    private long snapshotIndex() {
+        long index = 0;
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(snapshots, Snapshot.JRAFT_SNAPSHOT_PREFIX + "*")) {
+            for (Path snapshot : all) {
+                if (Files.exists(snapshot.resolve(SavedPosition.FILE))) {
+                    index = Math.max(
+                            index, SavedPosition.read(snapshot).position().index());
+                }
+            }
+        } catch (IOException e) {
+            throw new StoreException("cannot read " + snapshots + ": " + FailureText.of(e), e);
+        }
+        return index;
+    }
+
+    @Override
+    public void replay(long after, long upTo, Consumer<List<StateMachine.Entry>> apply) {
+        log.replay(after, upTo, apply);
+    }
+
+    @Override
+    public int erase(long fromIndex, Predicate<byte[]> commands) {
+        List<LogEntry> empty = new ArrayList<>();
+        log.replay(
+                fromIndex - 1,
+                lastIndex(),
+                batch -> batch.stream()
+                        .filter(entry -> commands.test(entry.command()))
+                        .map(RaftStoppedLog::emptied)
+                        .forEach(empty::add));
+        if (!empty.isEmpty()) {
+            log.overwrite(empty);
+        }
+        return empty.size();
+    }
+
+    private static LogEntry emptied(StateMachine.Entry entry) {
+        LogEntry empty = new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
+        empty.setId(new LogId(entry.index(), entry.term()));
+        return empty;
+    }
+}

@@ -1,0 +1,156 @@
+package dev.tepui.storage.pool.poison;
+
+import dev.tepui.storage.group.consensus.Messenger;
+import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.model.encoding.BinaryReader;
+import dev.tepui.storage.model.encoding.BinaryWriter;
+import dev.tepui.storage.model.pool.MemberList;
+import dev.tepui.storage.pool.message.MessageDispatcher;
+import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.storage.task.DurableFiles;
+import dev.tepui.storage.task.OperationalException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Copies a group's exported state from another member. Raft cannot send this snapshot, because the group may have no
+ * quorum without its stopped replicas.
+ *
+ * @param exporter runs the requests of other members
+ */
+record StateCopy(StoppedReplicas replicas, Messenger messenger, MemberList.Member self, Executor exporter) {
+
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    /** As for a Raft snapshot. A request may also wait for another member's export. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+    void registerHandlers(MessageDispatcher messages) {
+        messages.register(
+                message -> CompletableFuture.supplyAsync(() -> respond(message), exporter),
+                MessageKind.STATE_EXPORT,
+                MessageKind.STATE_CHUNK,
+                MessageKind.STATE_RELEASE);
+    }
+
+    /** Deletes the files of an earlier process. */
+    void deleteLeftovers() {
+        try {
+            DirectoryTrees.delete(root());
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Downloads a state that includes the entry, and passes its directory to {@code importer}. Blocks. */
+    void fetch(PoisonEntry entry, MemberList.Member source, Consumer<Path> importer) {
+        Path directory = root().resolve("download");
+        try {
+            try {
+                Files.createDirectories(directory);
+                byte[] listing = send(source, entry.put(request(MessageKind.STATE_EXPORT)));
+                for (String name : new BinaryReader(listing).getList(BinaryReader::getString)) {
+                    download(source, name, child(directory, name));
+                }
+                importer.accept(directory);
+            } finally {
+                DirectoryTrees.delete(directory);
+                send(source, request(MessageKind.STATE_RELEASE));
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private void download(MemberList.Member source, String name, Path file) throws IOException {
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            byte[] chunk;
+            do {
+                byte[] response = send(
+                        source, request(MessageKind.STATE_CHUNK).putString(name).putLong(out.position()));
+                chunk = BinaryReader.ofChecksummed(response).getBytes();
+                DurableFiles.write(out, chunk);
+            } while (chunk.length == CHUNK_BYTES);
+        }
+    }
+
+    private BinaryWriter request(MessageKind kind) {
+        return new BinaryWriter(256).putByte(kind.code()).putString(self.host());
+    }
+
+    private byte[] send(MemberList.Member source, BinaryWriter request) {
+        return messenger
+                .send(source.address(), request.toByteArray(), TIMEOUT)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private byte[] respond(byte[] message) {
+        BinaryReader in = new BinaryReader(message, 1);
+        Path directory = child(root(), "for-" + in.getString());
+        MessageKind kind = MessageKind.of(message);
+        try {
+            if (kind == MessageKind.STATE_CHUNK) {
+                return chunk(child(directory, in.getString()), in.getLong());
+            }
+            DirectoryTrees.delete(directory);
+            return kind == MessageKind.STATE_EXPORT ? export(PoisonEntry.get(in), directory) : new byte[0];
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private byte[] export(PoisonEntry entry, Path directory) throws IOException {
+        StateMachine state = replicas.stateMachine(entry.group()).orElse(null);
+        // After the flush, no crash can make this member agree to reject the entry.
+        if (state == null
+                || state.flush().index() < entry.index()
+                || state.exportTo(Files.createDirectories(directory)).index() < entry.index()) {
+            throw new OperationalException("the member has no state that includes entry " + entry.index());
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return new BinaryWriter(256)
+                    .putStrings(files.map(file -> file.getFileName().toString()).toList())
+                    .toByteArray();
+        }
+    }
+
+    private static byte[] chunk(Path file, long offset) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(offset);
+            byte[] chunk = in.readNBytes(CHUNK_BYTES);
+            return new BinaryWriter(chunk.length + 16)
+                    .putBytes(chunk)
+                    .putChecksum()
+                    .toByteArray();
+        }
+    }
+
+    /** The name comes from another member. */
+    private static Path child(Path directory, String name) {
+        if (name.contains("/") || name.startsWith(".")) {
+            throw new IllegalArgumentException("not a file name: " + name);
+        }
+        return directory.resolve(name);
+    }
+
+    private Path root() {
+        return replicas.directory().resolve("copies");
+    }
+
+    private StoreException failure(IOException e) {
+        return new StoreException("cannot use " + root() + ": " + FailureText.of(e), e);
+    }
+}
