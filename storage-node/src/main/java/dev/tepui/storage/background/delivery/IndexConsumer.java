@@ -6,7 +6,6 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.index.IndexEntry;
-import dev.tepui.storage.model.index.ItemVersion;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.IndexSchema;
@@ -137,7 +136,7 @@ public record IndexConsumer(
     }
 
     private IndexEntry entry(KeyCodec codec, Bytes itemOrNull) {
-        return IndexEntry.of(schema, codec, ItemVersion.of(itemOrNull == null ? null : itemOrNull.array()));
+        return itemOrNull == null ? null : IndexEntry.ofStored(schema, codec, itemOrNull.array());
     }
 
     private static void add(

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -117,6 +118,22 @@ public final class ItemCodec {
             skip(in, in.getByte(), 0);
         }
         return null;
+    }
+
+    /** Returns the selected top-level attributes in their stored order. Skips the others without decoding them. */
+    public static Map<String, AttributeValue> attributes(byte[] bytes, Predicate<String> selected) {
+        BinaryReader in = open(bytes);
+        in.getVarint();
+        Map<String, AttributeValue> attributes = new LinkedHashMap<>();
+        for (int left = in.getLength(); left > 0; left--) {
+            String name = in.getString();
+            if (selected.test(name)) {
+                attributes.put(name, getValue(in));
+            } else {
+                skip(in, in.getByte(), 0);
+            }
+        }
+        return attributes;
     }
 
     private static void skip(BinaryReader in, int kind, int depth) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.index;
 
+import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
@@ -38,21 +39,40 @@ public record IndexEntry(KeyCodec.Key key, ItemVersion projected) {
         return projected.exists() ? new IndexEntry(codec.encode(item.attributes()), projected) : null;
     }
 
+    /**
+     * Like {@link #of}, but decodes only the attributes that this index needs. The others can take fifty times their
+     * size as objects.
+     */
+    public static IndexEntry ofStored(IndexSchema schema, KeyCodec codec, byte[] item) {
+        Map<String, AttributeValue> needed =
+                ItemCodec.attributes(item, storesItemsUnchanged(schema) ? schema::isInEntryKey : schema::projects);
+        ItemVersion projected = project(schema, ItemVersion.of(item), needed);
+        return projected.exists() ? new IndexEntry(codec.encode(needed), projected) : null;
+    }
+
+    private static boolean storesItemsUnchanged(IndexSchema schema) {
+        return schema.projection().type() == ProjectionType.ALL && schema.vector() == null;
+    }
+
     /** Projects an item for an index. Returns {@link ItemVersion#NONE} if the index does not contain the item. */
     public static ItemVersion project(IndexSchema schema, ItemVersion item) {
-        if (!item.exists() || !schema.hasKeys(item.attributes())) {
+        return project(schema, item, item.attributes());
+    }
+
+    private static ItemVersion project(IndexSchema schema, ItemVersion item, Map<String, AttributeValue> decoded) {
+        if (!item.exists() || !schema.hasKeys(decoded)) {
             return ItemVersion.NONE;
         }
         VectorKey vector = schema.vector();
-        if (schema.projection().type() == ProjectionType.ALL && vector == null) {
+        if (storesItemsUnchanged(schema)) {
             return item;
         }
-        Bytes floats = vector == null ? null : vector.floatsOf(item.attributes().get(vector.attribute()));
+        Bytes floats = vector == null ? null : vector.floatsOf(decoded.get(vector.attribute()));
         if (vector != null && floats == null) {
             return ItemVersion.NONE;
         }
         Map<String, AttributeValue> attributes = new LinkedHashMap<>();
-        item.attributes().forEach((name, value) -> {
+        decoded.forEach((name, value) -> {
             if (schema.projects(name)) {
                 attributes.put(name, value);
             }

@@ -129,11 +129,14 @@ public record IndexSchema(
     /** Whether the index projects an attribute. */
     public boolean projects(String attribute) {
         return projection.type() == ProjectionType.ALL
-                || isAmong(partition, attribute)
-                || isAmong(sort, attribute)
-                || isAmong(tableKey, attribute)
+                || isInEntryKey(attribute)
                 || vector != null && vector.needs(attribute)
                 || projection.nonKeyAttributes().contains(attribute);
+    }
+
+    /** Whether an attribute is part of the index key or the table key. */
+    public boolean isInEntryKey(String attribute) {
+        return isAmong(partition, attribute) || isAmong(sort, attribute) || isAmong(tableKey, attribute);
     }
 
     /**

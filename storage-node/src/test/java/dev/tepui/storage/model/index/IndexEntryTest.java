@@ -6,11 +6,15 @@ import static dev.tepui.storage.group.statemachine.IndexedTable.BY_STRING;
 import static dev.tepui.storage.group.statemachine.IndexedTable.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.tepui.storage.group.statemachine.IndexedTable;
 import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.IndexSchema;
+import java.lang.management.ManagementFactory;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -82,6 +86,28 @@ class IndexEntryTest {
         assertThat(units(BY_STRING, null, entryOfBytes(925))).isEqualTo(2);
         assertThat(units(BY_STRING, null, entryOfBytes(1948))).isEqualTo(2);
         assertThat(units(BY_STRING, null, entryOfBytes(1949))).isEqualTo(3);
+    }
+
+    @Test
+    void shouldDeriveTheSameEntryWithoutDecodingOtherAttributes() {
+        Map<String, AttributeValue> item = item("pk", "p", "sk", "1", "n", 1, "s", "t", "x", "1");
+        item.put("b", new AttributeValue.B(new Bytes(new byte[1])));
+        item.put("z", new AttributeValue.L(Collections.nCopies(100_000, new AttributeValue.S(""))));
+        byte[] stored = ItemVersion.of(item).bytes();
+        ItemWrite write = table.write(item);
+        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        for (int position : List.of(BY_NUMBER, BY_STRING, BY_BINARY)) {
+            IndexEntry expected = entry(position, item);
+            IndexSchema schema = write.indexes().schema(position);
+            long before = thread.getCurrentThreadAllocatedBytes();
+
+            IndexEntry entry = IndexEntry.ofStored(
+                    schema, KeyCodec.ofItemCollection(write.key().hash(), schema), stored);
+
+            assertThat(thread.getCurrentThreadAllocatedBytes() - before).isLessThan(1 << 20);
+            assertThat(entry.key()).isEqualTo(expected.key());
+            assertThat(entry.projected().bytes()).isEqualTo(expected.projected().bytes());
+        }
     }
 
     private static Map<String, AttributeValue> entryOfBytes(int bytes) {
