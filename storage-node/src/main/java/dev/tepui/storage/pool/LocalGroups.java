@@ -348,6 +348,12 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     }
 
     @Override
+    public int recentItemBytes(int group, int table) {
+        Local local = local(group);
+        return local == null ? 0 : local.machine.recentItemBytes(table);
+    }
+
+    @Override
     public boolean serves(int group) {
         Local local = local(group);
         return local != null && local.serves && local.machine.hasCompleteState();

@@ -62,6 +62,7 @@ public final class GroupStateMachine implements StateMachine {
     private final RecentWrites recentWrites = new RecentWrites();
     private final UnappliedWrites unappliedWrites = new UnappliedWrites();
     private final WrittenHashes writtenHashes = new WrittenHashes();
+    private final RecentItemSizes itemSizes = new RecentItemSizes();
 
     /** Readers see at least this position. Invariant: it decreases only on an import. */
     private volatile Position applied;
@@ -172,7 +173,7 @@ public final class GroupStateMachine implements StateMachine {
                 } else if (request.command() instanceof Command.PrepareSplit prepare && !shard.isCatalogue()) {
                     replies.add(CommandCodec.encode(prepareSplit(prepare)));
                 } else {
-                    PointView before = new PermittedView(overlay, use);
+                    PointView before = new PermittedView(overlay, use, itemSizes);
                     Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), before);
                     overlay.add(result.writes());
                     replies.add(CommandCodec.encode(result.reply()));
@@ -202,6 +203,7 @@ public final class GroupStateMachine implements StateMachine {
         overlay.keys(Family.ITEMS).forEach(key -> recentWrites.record(key, index));
         store.write(batch);
         cached.written(batch);
+        itemSizes.record(batch);
         vectors.changed(batch);
         if (splitCopy != null) {
             splitCopy.written(batch);
@@ -433,6 +435,11 @@ public final class GroupStateMachine implements StateMachine {
     /** The vectors that are held for the group. */
     public GroupVectors vectors() {
         return vectors;
+    }
+
+    /** Estimates the size of the items that writes to a table currently touch. Thread-safe. */
+    public int recentItemBytes(int table) {
+        return itemSizes.bytes(table);
     }
 
     /** Returns a sample of the most recently written hashes since this process started. */

@@ -5,11 +5,13 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
 
 /** The state as one log entry sees it. The entry waits for permits before it reads or buffers large values. */
-record PermittedView(PointView state, LargeItemPermits.Use permits) implements PointView {
+record PermittedView(PointView state, LargeItemPermits.Use permits, RecentItemSizes sizes) implements PointView {
 
     @Override
     public byte[] get(Family family, byte[] key) {
-        return permits.admit(state.get(family, key));
+        byte[] value = state.get(family, key);
+        sizes.record(family, key, value);
+        return permits.admit(value);
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.function.ToLongFunction;
 final class LocalExecution {
     private final Router.Parts parts;
     private final Admission admission;
+    private final ApplyBacklog backlog;
     private final AtomicLong readsWithoutThread = new AtomicLong();
 
     /** The groups of the reads that workers have not finished. */
@@ -36,11 +37,12 @@ final class LocalExecution {
     LocalExecution(Router.Parts parts, Admission admission) {
         this.parts = parts;
         this.admission = admission;
+        this.backlog = new ApplyBacklog(parts.scheduler());
     }
 
     /** Returns the number of requests that this member has rejected for lack of capacity. */
     long rejected() {
-        return admission.rejected() + readsWithoutThread.get();
+        return admission.rejected() + backlog.rejected() + readsWithoutThread.get();
     }
 
     /** Proposes an encoded request, which contains the command. */
@@ -49,11 +51,20 @@ final class LocalExecution {
         if (demand == null) {
             return leader.propose(request);
         }
-        return admitted(
-                Gate.PROPOSALS,
-                demand,
-                () -> leader.propose(request),
-                outcome -> outcome instanceof Replica.Applied ? 0 : -1);
+        long itemBytes = 0;
+        for (Command.OfItem write : admittedWrites(command)) {
+            itemBytes += parts.local()
+                    .recentItemBytes(leader.group(), write.write().key().table());
+        }
+        return backlog.submit(
+                demand.table(),
+                leader.group(),
+                itemBytes,
+                () -> admitted(
+                        Gate.PROPOSALS,
+                        demand,
+                        () -> leader.propose(request),
+                        outcome -> outcome instanceof Replica.Applied ? 0 : -1));
     }
 
     /** Reads the local state: inline if the data is in memory, otherwise on a worker. */
@@ -134,7 +145,14 @@ final class LocalExecution {
 
     /** Returns null for a command that bypasses admission. */
     static Demand demandOf(Command command, int bytes) {
-        List<Command.OfItem> writes = switch (command) {
+        List<Command.OfItem> writes = admittedWrites(command);
+        return writes.isEmpty()
+                ? null
+                : Demand.ofWrite(writes.getFirst().write().key(), writes.size(), bytes);
+    }
+
+    private static List<Command.OfItem> admittedWrites(Command command) {
+        return switch (command) {
             case Command.OfItem write -> List.of(write);
             case Command.WriteItems batch -> batch.writes();
             case Command.PrepareTransaction prepare -> prepare.actions();
@@ -143,9 +161,6 @@ final class LocalExecution {
             when commit.transaction().participants().size() == 1 -> commit.actions();
             default -> List.of();
         };
-        return writes.isEmpty()
-                ? null
-                : Demand.ofWrite(writes.getFirst().write().key(), writes.size(), bytes);
     }
 
     /** Returns null for a read that bypasses admission. */

@@ -29,6 +29,11 @@ public interface LocalReplicas {
         return false;
     }
 
+    /** Estimates the size of the items that writes to a table currently touch in a group; 0 if it is unknown. */
+    default int recentItemBytes(int group, int table) {
+        return 0;
+    }
+
     /** Reads the current local state. May block on disk I/O, so never call it on an event loop. */
     ReadReply read(int group, Read read);
 
