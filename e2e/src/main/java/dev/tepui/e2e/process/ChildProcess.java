@@ -142,6 +142,11 @@ public final class ChildProcess {
         signal("STOP");
     }
 
+    /** Makes a JVM print the stacks of its threads to its log (SIGQUIT). */
+    public void dumpThreads() {
+        signal("QUIT");
+    }
+
     /** Undoes {@link #pause()} (SIGCONT). */
     public void resume() {
         signal("CONT");

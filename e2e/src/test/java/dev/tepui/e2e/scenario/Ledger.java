@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.dynamodb.model.KeysAndAttributes;
  * A write workload that records every acknowledged write and checks that none is lost. Each writer writes its own keys
  * sequentially, each key once. An unacknowledged write is not recorded, because it may or may not have been applied.
  */
-final class Ledger implements AutoCloseable {
+public final class Ledger implements AutoCloseable {
     private static final int WRITERS = 8;
 
     /** The maximum number of keys in a BatchGetItem request. */
@@ -49,6 +49,11 @@ final class Ledger implements AutoCloseable {
         }
     }
 
+    /** Starts a ledger that writes slowly between the calls of {@link #awaitMore}, even in a slow test. */
+    public static Ledger paced(List<DynamoDbClient> clients, String table) {
+        return new Ledger(clients, table, LoadPacer.alwaysLimited());
+    }
+
     private void write(int writer) {
         int turn = writer;
         for (int n = 0; !stopped; n++) {
@@ -73,13 +78,13 @@ final class Ledger implements AutoCloseable {
     }
 
     /** Writes at full speed until {@code writes} more writes are acknowledged; see {@link LoadPacer}. */
-    void awaitMore(int writes) {
+    public void awaitMore(int writes) {
         int enough = size() + writes;
         pacer.awaitAtFullSpeed(writes + " more writes to " + table + " are acknowledged", () -> size() >= enough);
     }
 
     /** Stops the writers; the ledger does not grow any more. */
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         stopped = true;
         for (Thread thread : threads) {
             thread.join();
@@ -92,7 +97,7 @@ final class Ledger implements AutoCloseable {
     }
 
     /** The same through another client, such as one of a pool that has replaced the first one. */
-    void assertNothingLost(DynamoDbClient client) {
+    public void assertNothingLost(DynamoDbClient client) {
         assertNothingLost(client, table);
     }
 

@@ -7,27 +7,36 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads a member's state from its Prometheus metrics. */
-final class MemberMetrics {
+public final class MemberMetrics {
     private static final int ADMIN_PORT = 8020;
     private static final Pattern LEADS =
             Pattern.compile("^tepui_raft_role\\{group=\"([^\"]+)\",role=\"LEADER\",?} 1\\.0$", Pattern.MULTILINE);
+    private static final Pattern APPLIED =
+            Pattern.compile("^tepui_raft_applied_index\\{group=\"([^\"]+)\",?} (\\S+)$", Pattern.MULTILINE);
     private static final Pattern CLOCK_AHEAD = Pattern.compile("^tepui_clock_ahead_seconds (\\S+)$", Pattern.MULTILINE);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private MemberMetrics() {}
 
     /** The groups that the member at an endpoint leads; empty if it does not respond. */
-    static Set<String> groupsLedBy(URI member) {
+    public static Set<String> groupsLedBy(URI member) {
         return LEADS.matcher(text(member))
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toSet());
+    }
+
+    /** The applied index of each group on the member at an endpoint; empty if it does not respond. */
+    public static Map<String, Long> appliedIndexes(URI member) {
+        return APPLIED.matcher(text(member)).results().collect(Collectors.toMap(found -> found.group(1), found ->
+                (long) Double.parseDouble(found.group(2))));
     }
 
     /** How far the clock of the member at an endpoint is ahead of the majority; empty if it does not report this. */

@@ -18,7 +18,7 @@ import java.util.Set;
  * Mounts carry the cluster's name, so the next cluster with that name removes the mounts that a killed cluster left
  * behind. Not thread-safe.
  */
-final class SmallVolumes implements AutoCloseable {
+public final class SmallVolumes implements AutoCloseable {
 
     private static final String FILLER = "filler";
     private static final int BLOCK_BYTES = 4096;
@@ -27,7 +27,7 @@ final class SmallVolumes implements AutoCloseable {
     private final Set<Path> mounted = new LinkedHashSet<>();
 
     /** @param name the name of the cluster */
-    SmallVolumes(String name) {
+    public SmallVolumes(String name) {
         this.name = name;
         unmountLeftovers();
     }
@@ -44,7 +44,7 @@ final class SmallVolumes implements AutoCloseable {
     }
 
     /** Like {@link #mount}, but with a total size in bytes. */
-    void mountOfSize(Path directory, long bytes) {
+    public void mountOfSize(Path directory, long bytes) {
         Path before = aside(directory);
         move(directory, before);
         try {
@@ -59,14 +59,14 @@ final class SmallVolumes implements AutoCloseable {
     }
 
     /** Resizes the file system of a directory online. Does nothing if the directory has no dedicated file system. */
-    void resize(Path directory, long bytes) {
+    public void resize(Path directory, long bytes) {
         if (isMounted(directory)) {
             SystemTool.run("mount", "-o", "remount,size=" + bytes, directory.toString());
         }
     }
 
     /** Whether the directory has a file system of its own. */
-    boolean isMounted(Path directory) {
+    public boolean isMounted(Path directory) {
         return mounted.contains(directory);
     }
 
@@ -88,7 +88,7 @@ final class SmallVolumes implements AutoCloseable {
      * Writes a filler file that leaves only {@code spareBytes} free. Call it again after another process has freed
      * space.
      */
-    void fill(Path directory, long spareBytes) {
+    public void fill(Path directory, long spareBytes) {
         if (!isMounted(directory)) {
             throw new IllegalStateException(directory + " is not a separate file system");
         }
@@ -106,7 +106,7 @@ final class SmallVolumes implements AutoCloseable {
     }
 
     /** Frees the space that {@link #fill} used. */
-    void free(Path directory) {
+    public void free(Path directory) {
         try {
             Files.deleteIfExists(directory.resolve(FILLER));
         } catch (IOException e) {

@@ -1,0 +1,57 @@
+package dev.tepui.e2e.chaos;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The plan for one table, its requests and one fault, as a function of a seed. Faults and APIs rotate with the seed, so
+ * that a few consecutive seeds cover all of them.
+ *
+ * @param onLeader whether the fault affects the member that leads the most groups, or the one that leads the fewest
+ * @param diskLatency the latency of a slow disk
+ * @param smallWrites how many writes to another table the fault outlasts
+ * @param duringFault the bursts while the fault lasts
+ * @param duringRecovery the burst while the member catches up
+ */
+record Round(
+        long seed,
+        Fault fault,
+        boolean onLeader,
+        Duration diskLatency,
+        int smallWrites,
+        TableDesign table,
+        ItemDesign items,
+        List<Burst> duringFault,
+        Burst duringRecovery) {
+
+    static Round of(long seed) {
+        Choices choices = new Choices(seed);
+        TableDesign table = TableDesign.choose(choices);
+        ItemDesign items = ItemDesign.choose(choices, table);
+        Function<WriteApi, Burst> burst =
+                api -> Burst.choose(choices, api, Mutation.choose(choices, items.shape()), table, items);
+        return new Round(
+                seed,
+                rotate(Fault.values(), seed),
+                !choices.oneIn(4),
+                Duration.ofMillis(choices.oneOf(20, 200, 2000)),
+                choices.oneOf(10, 100, 4000),
+                table,
+                items,
+                List.of(
+                        // Updates are in every round, because their cost is unrelated to the size of the request.
+                        Burst.choose(choices, WriteApi.UPDATE, Mutation.INCREMENT, table, items),
+                        burst.apply(WriteApi.UPDATE),
+                        burst.apply(rotate(WriteApi.values(), 2 * seed))),
+                burst.apply(rotate(WriteApi.values(), 2 * seed + 1)));
+    }
+
+    String tableName() {
+        return "seed" + seed;
+    }
+
+    private static <T> T rotate(T[] options, long turn) {
+        return options[Math.floorMod(turn, options.length)];
+    }
+}
