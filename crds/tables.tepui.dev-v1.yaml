@@ -659,7 +659,9 @@ spec:
                 description: "Migrates a live table from DynamoDB or another compatible\
                   \ endpoint into this table, which must be new or empty. The table\
                   \ rejects writes until the cutover. Removing the field after the\
-                  \ cutover ends the migration. It cannot be removed earlier."
+                  \ cutover ends the migration once no more late changes are expected,\
+                  \ which takes at least 15 minutes from the cutover. It cannot be\
+                  \ removed earlier."
                 properties:
                   copy:
                     description: "Configures the initial copy. Defaults to a rate-limited\
@@ -3017,6 +3019,11 @@ spec:
                       \ have been applied. Refreshed periodically."
                     format: "int64"
                     type: "integer"
+                  credentialsSecretName:
+                    description: "The Secret with the source's credentials. The pool\
+                      \ needs it until the migration has ended, even after you remove\
+                      \ `spec.migration`."
+                    type: "string"
                   cutoverTime:
                     description: "The time of the cutover, in RFC 3339 format."
                     type: "string"

@@ -341,7 +341,8 @@ groups:
           runbook_url: "docs/monitoring.md#tepuideadletters"
       - alert: TepuiMigrationStalled
         expr: |
-          max by (namespace, tepui_dev_pool, table) (tepui_migration_problem{reason!="SourceWrittenAfterCutover"}) == 1
+          max by (namespace, tepui_dev_pool, table) (
+            tepui_migration_problem{reason!~"SourceWrittenAfterCutover|LateChangesNotApplied"}) == 1
         for: 10m
         labels:
           severity: warning
@@ -383,6 +384,18 @@ groups:
           description: >-
             Those writes do not reach the table. Find the client that still uses the source, and point it to the table.
           runbook_url: "docs/monitoring.md#tepuimigrationsourcewritten"
+      - alert: TepuiMigrationChangesNotApplied
+        expr: |
+          max by (namespace, tepui_dev_pool, table) (tepui_migration_problem{reason="LateChangesNotApplied"}) == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Table {{ $labels.table }} in pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} lacks writes from
+            before its cutover
+          description: >-
+            Check the items in status.migration.problem of the Table. They may be newer, so do not replay the writes.
+          runbook_url: "docs/monitoring.md#tepuimigrationchangesnotapplied"
       - alert: TepuiRecoveryLags
         expr: max by (namespace, tepui_dev_pool, table) (tepui_recovery_age_seconds) > 600
         for: 5m

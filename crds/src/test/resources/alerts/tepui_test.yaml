@@ -576,6 +576,27 @@ tests:
               description: Those writes do not reach the table. Find the client that still uses the source, and point it to the table.
               runbook_url: docs/monitoring.md#tepuimigrationsourcewritten
 
+  - name: late changes that a migration has not applied
+    interval: 1m
+    input_series:
+      - series: tepui_migration_problem{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="orders", reason="LateChangesNotApplied"}
+        values: _x5 1x20
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: TepuiMigrationChangesNotApplied
+        exp_alerts: []
+      - eval_time: 7m
+        alertname: TepuiMigrationChangesNotApplied
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, table: orders}
+            exp_annotations:
+              summary: Table orders in pool shop/default lacks writes from before its cutover
+              description: Check the items in status.migration.problem of the Table. They may be newer, so do not replay the writes.
+              runbook_url: docs/monitoring.md#tepuimigrationchangesnotapplied
+      - eval_time: 20m
+        alertname: TepuiMigrationStalled
+        exp_alerts: []
+
   - name: anti-entropy between regions
     interval: 1m
     input_series:

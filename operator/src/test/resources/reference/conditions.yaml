@@ -311,8 +311,8 @@ reasons:
     see: migration.md#cutover
   CutOver:
     Table: MigrationSynced=True
-    action: Remove `spec.migration` when you no longer need a rollback.
-    see: migration.md#cutover
+    action: Remove `spec.migration` when `status.migration.message` advises it, and you no longer need a rollback.
+    see: migration.md#end-of-a-migration
   RollingBack:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Wait until the Table is ready, and then point your applications to the source.
@@ -325,6 +325,14 @@ reasons:
     Table: MigrationSynced=False
     action: Stop that client. Writes to the source after the cutover do not reach the table.
     see: monitoring.md#tepuimigrationsourcewritten
+  LateChangesNotApplied:
+    Table: MigrationSynced=False
+    action: Check the items in `status.migration.problem`, and merge what is missing. Do not replay the writes.
+    see: migration.md#late-changes
+  MigrationEnding:
+    Table: MigrationSynced=False, ACK.ResourceSynced=False
+    action: Wait, and keep the source, its stream and the Secret.
+    see: migration.md#end-of-a-migration
   SourceCredentialsMissing:
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     action: Wait a few seconds. If the reason persists, create or label the Secret in the message.

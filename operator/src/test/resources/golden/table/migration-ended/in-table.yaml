@@ -5,6 +5,7 @@ metadata:
   namespace: shop
   uid: table-uid
   generation: 1
+  annotations: {tepui.dev/discard-late-changes: "true"}
 spec:
   tableName: orders
   attributeDefinitions:

@@ -52,7 +52,11 @@ public record MigrationStatus(
         MigrationVerification lastVerification,
 
         @JsonPropertyDescription("The problem that stalls the migration. Absent if no problem is known.")
-        MigrationProblem problem) {
+        MigrationProblem problem,
+
+        @JsonPropertyDescription("The Secret with the source's credentials. The pool needs it until the migration has"
+                + " ended, even after you remove `spec.migration`.")
+        String credentialsSecretName) {
     public static final String STARTING = "Starting";
     public static final String COPYING = "Copying";
     public static final String FOLLOWING = "Following";
@@ -60,4 +64,38 @@ public record MigrationStatus(
     public static final String DRAINING = "Draining";
     public static final String CUT_OVER = "CutOver";
     public static final String ROLLING_BACK = "RollingBack";
+
+    /** Creates the status of a migration without a Secret. */
+    public MigrationStatus(
+            String phase,
+            String message,
+            Long itemsCopied,
+            Long itemsTotal,
+            Integer segmentsDone,
+            Integer segments,
+            Long changesApplied,
+            Long lagSeconds,
+            Long reverseLagSeconds,
+            String lastSourceWriteTime,
+            Boolean sourceStillWritten,
+            String cutoverTime,
+            MigrationVerification lastVerification,
+            MigrationProblem problem) {
+        this(
+                phase,
+                message,
+                itemsCopied,
+                itemsTotal,
+                segmentsDone,
+                segments,
+                changesApplied,
+                lagSeconds,
+                reverseLagSeconds,
+                lastSourceWriteTime,
+                sourceStillWritten,
+                cutoverTime,
+                lastVerification,
+                problem,
+                null);
+    }
 }

@@ -64,7 +64,8 @@ public final class TableSpec {
 
     @JsonPropertyDescription("Migrates a live table from DynamoDB or another compatible endpoint into this table,"
             + " which must be new or empty. The table rejects writes until the cutover. Removing the"
-            + " field after the cutover ends the migration. It cannot be removed earlier.")
+            + " field after the cutover ends the migration once no more late changes are expected, which takes at"
+            + " least 15 minutes from the cutover. It cannot be removed earlier.")
     private Migration migration;
 
     @JsonPropertyDescription("The maximum throughput of the table. Requests above it are throttled. Applies only if"

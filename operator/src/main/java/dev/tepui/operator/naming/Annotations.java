@@ -33,6 +33,9 @@ public final class Annotations {
     /** On a Table: its deletion does not wait until other regions have received its writes. */
     public static final String DISCARD_UNREPLICATED_WRITES = "tepui.dev/discard-unreplicated-writes";
 
+    /** On a Table: a migration that has been removed ends without waiting for late changes of its source. */
+    public static final String DISCARD_LATE_CHANGES = "tepui.dev/discard-late-changes";
+
     /** On a Backup: the ARN of an existing backup that was created without this resource. */
     public static final String BACKUP_ARN = "tepui.dev/backup-arn";
 
@@ -75,6 +78,12 @@ public final class Annotations {
     public static boolean discardsUnreplicatedWrites(HasMetadata resource) {
         Map<String, String> annotations = resource.getMetadata().getAnnotations();
         return annotations != null && Boolean.parseBoolean(annotations.get(DISCARD_UNREPLICATED_WRITES));
+    }
+
+    /** Whether ending a Table's migration may lose changes that its source has not delivered. */
+    public static boolean discardsLateChanges(HasMetadata resource) {
+        Map<String, String> annotations = resource.getMetadata().getAnnotations();
+        return annotations != null && Boolean.parseBoolean(annotations.get(DISCARD_LATE_CHANGES));
     }
 
     /** Whether an SDK requested the deletion of the resource. */

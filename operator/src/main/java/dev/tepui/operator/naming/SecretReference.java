@@ -3,6 +3,7 @@ package dev.tepui.operator.naming;
 import dev.tepui.crd.definition.SinkDefinitions;
 import dev.tepui.crd.v1alpha1.Migration;
 import dev.tepui.crd.v1alpha1.MigrationSource;
+import dev.tepui.crd.v1alpha1.MigrationStatus;
 import dev.tepui.crd.v1alpha1.StreamSink;
 import dev.tepui.crd.v1alpha1.StreamSinkStatus;
 import dev.tepui.crd.v1alpha1.Table;
@@ -25,8 +26,8 @@ import java.util.stream.Stream;
  */
 public record SecretReference(String secret, String functionSink, String functionName) {
     /**
-     * Lists the references in a Table's spec, and those of the sinks that the pool still has according to the status.
-     * The two differ if the spec omits {@code streamSinks} or has not been applied.
+     * Lists the references in a Table's spec, and those of the sinks and the migration that the pool still has
+     * according to the status. The two differ if the spec omits {@code streamSinks} or has not been applied.
      */
     public static List<SecretReference> of(Table table) {
         Map<String, SecretReference> kept = new TreeMap<>();
@@ -44,6 +45,11 @@ public record SecretReference(String secret, String functionSink, String functio
                 }
             }
         }
+        Optional.ofNullable(table.getStatus())
+                .filter(status -> table.getSpec().getMigration() == null)
+                .map(TableStatus::getMigration)
+                .map(MigrationStatus::credentialsSecretName)
+                .ifPresent(secret -> kept.put(secret, new SecretReference(secret, null, null)));
         List<SecretReference> specified = inSpec(table);
         specified.forEach(reference -> kept.remove(reference.secret()));
         return Stream.concat(specified.stream(), kept.values().stream()).toList();

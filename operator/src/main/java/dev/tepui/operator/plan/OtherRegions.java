@@ -10,6 +10,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +34,7 @@ final class OtherRegions {
             return wanted;
         }
         ObjectNode known = wanted.deepCopy();
-        if (observed.pool().filter(Member::supportRegions).isEmpty()) {
+        if (observed.pool().filter(Member::supportRegions).isEmpty() || isMigrating(observed)) {
             return known.without(MEMBER);
         }
         StoragePool pool = observed.pool().get();
@@ -45,6 +46,13 @@ final class OtherRegions {
         }
         // An empty list, which removes all replicas, is valid even without peers.
         return others.isEmpty() || PoolPeer.areWanted(pool) ? known : known.without(MEMBER);
+    }
+
+    /** Until a migration has ended, the pool would reject replicas, and the migration's removal with them. */
+    private static boolean isMigrating(ObservedTable observed) {
+        return observed.inPool().orElse(null) instanceof NodeResponse.Ok<TableState>(TableState state)
+                && state.migration() != null
+                && !state.migration().hasEnded();
     }
 
     /**

@@ -6,7 +6,6 @@ import dev.tepui.admin.AdminCodec;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Autoscaling;
-import dev.tepui.crd.v1alpha1.Migration;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -139,7 +138,7 @@ public sealed interface TablePlan {
                 effective.streamSinks().map(sinks -> SupportedSinks.of(observed, sinks, List.of())),
                 Optional.of(effective.autoscaling()),
                 observed.origin().map(origin -> ((RestoreOrigin.Known) origin).source()),
-                MigrationChange.declaration(observed.table().getSpec().getMigration(), null));
+                MigrationChange.declaration(observed.table(), null));
         return new Declare(access, table, Optional.empty());
     }
 
@@ -189,7 +188,6 @@ public sealed interface TablePlan {
         if (state.migration() == null && awaitsMigrationSupport(observed)) {
             return awaitUpgrade(observed, "migration");
         }
-        Migration migration = observed.table().getSpec().getMigration();
         ObjectNode reported =
                 OtherRegions.withoutDisabledStream(definition(observed, effective.definition()), state.definition());
         ObjectNode wanted = Policies.withRevocations(reported, state.definition());
@@ -199,7 +197,7 @@ public sealed interface TablePlan {
                 effective.streamSinks().map(sinks -> SupportedSinks.of(observed, sinks, state.streamSinks()));
         boolean asWanted = DefinitionDifference.none(definition, state.definition())
                 && streamSinks.map(sinks -> sameSinks(sinks, state)).orElse(true)
-                && MigrationChange.isNone(migration, state.migration())
+                && MigrationChange.isNone(observed.table(), state.migration())
                 && isScaledAs(effective.autoscaling(), state);
         return owned && asWanted
                 ? new Keep(state)
@@ -212,7 +210,7 @@ public sealed interface TablePlan {
                                 streamSinks,
                                 Optional.of(effective.autoscaling()),
                                 Optional.empty(),
-                                MigrationChange.declaration(migration, state.migration())),
+                                MigrationChange.declaration(observed.table(), state.migration())),
                         Optional.of(state));
     }
 

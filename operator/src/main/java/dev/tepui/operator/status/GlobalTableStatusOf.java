@@ -84,11 +84,14 @@ public final class GlobalTableStatusOf {
                     "The Table " + resource
                             + " already specifies spec.tableReplicas. Remove that field or delete this GlobalTable.");
         }
-        if (table.get().getSpec().getMigration() != null) {
+        if (table.get().getSpec().getMigration() != null
+                || Optional.ofNullable(table.get().getStatus())
+                        .map(TableStatus::getMigration)
+                        .isPresent()) {
             return waiting(
                     ConditionReason.CREATING,
                     "The regions are added when you have cut over and removed spec.migration from the Table " + resource
-                            + ".");
+                            + ", and the migration has ended.");
         }
         List<Condition> conditions = Optional.ofNullable(table.get().getStatus())
                 .map(TableStatus::getConditions)

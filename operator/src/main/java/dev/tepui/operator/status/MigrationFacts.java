@@ -5,6 +5,7 @@ import dev.tepui.crd.v1alpha1.Migration;
 import dev.tepui.crd.v1alpha1.MigrationStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.naming.Annotations;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,12 @@ record MigrationFacts(Migration spec, MigrationState state) {
     /** The pool keeps reporting this problem after the writes have stopped. It does not stall the migration. */
     private static final String WRITTEN_AFTER_CUTOVER = "SourceWrittenAfterCutover";
 
+    /** This problem does not stall the migration either. */
+    private static final String LATE_CHANGES_NOT_APPLIED = "LateChangesNotApplied";
+
+    private static final String MERGE =
+            " Do not replay them, because this table's items may be newer. See status.migration.problem.";
+
     /** The problems that last until a user acts. A Secret is also missing while it is on its way to the members. */
     private static final Set<ConditionReason> STALLING = Set.of(
             ConditionReason.SOURCE_ACCESS_DENIED,
@@ -43,7 +50,9 @@ record MigrationFacts(Migration spec, MigrationState state) {
         Optional<Fact> problem = problem();
         Optional<Fact> transition = transition();
         Fact synced = problem.or(() -> transition).orElseGet(this::steadyState);
-        facts.add(problem.or(this::sourceStillWritten).orElse(synced));
+        facts.add(problem.or(this::sourceStillWritten)
+                .or(this::lateChangesNotApplied)
+                .orElse(synced));
         if (STALLING.contains(synced.reason())) {
             facts.removeIf(fact -> fact.type() == ConditionType.RECONCILING);
             facts.add(Fact.isTrue(ConditionType.STALLED, synced.reason(), synced.message()));
@@ -55,6 +64,8 @@ record MigrationFacts(Migration spec, MigrationState state) {
             for (ConditionType type : List.of(ConditionType.READY, ConditionType.RESOURCE_SYNCED)) {
                 replaceIfTrue(facts, Fact.isFalse(type, synced.reason(), synced.message()));
             }
+        } else if (spec == null) {
+            replaceIfTrue(facts, Fact.isFalse(ConditionType.RESOURCE_SYNCED, synced.reason(), synced.message()));
         } else if (!state.writable()) {
             replaceIfTrue(
                     facts,
@@ -86,6 +97,14 @@ record MigrationFacts(Migration spec, MigrationState state) {
     }
 
     private Fact steadyState() {
+        if (spec == null) {
+            return unsynced(
+                    ConditionReason.MIGRATION_ENDING,
+                    "The migration ends when "
+                            + (state.awaitsLateChanges() ? "" : "all members have been upgraded and ")
+                            + "no more late changes are expected. Keep the source and its credentials until then. See"
+                            + " status.migration.message.");
+        }
         if (state.writable()) {
             return isBehind(state.reverseLagSeconds())
                     ? unsynced(
@@ -94,7 +113,7 @@ record MigrationFacts(Migration spec, MigrationState state) {
                     : Fact.isTrue(
                             TYPE,
                             ConditionReason.CUT_OVER,
-                            "The table accepts writes. To end the migration, remove spec.migration.");
+                            "The table accepts writes. status.migration.message reports when the migration can end.");
         }
         MigrationState.Verification last = state.lastVerification();
         if (last == null
@@ -121,7 +140,24 @@ record MigrationFacts(Migration spec, MigrationState state) {
         return Optional.ofNullable(state)
                 .map(MigrationState::problem)
                 .filter(problem -> !WRITTEN_AFTER_CUTOVER.equals(problem.reason()))
-                .map(problem -> unsynced(reasonOf(problem), problem.message()));
+                .filter(problem -> !LATE_CHANGES_NOT_APPLIED.equals(problem.reason()))
+                .map(problem -> unsynced(reasonOf(problem), problem.message() + adviceToDiscard(problem)));
+    }
+
+    private String adviceToDiscard(MigrationState.Problem problem) {
+        return state.awaitsLateChanges() && !problem.message().contains(Annotations.DISCARD_LATE_CHANGES)
+                ? " The removed migration still needs the source for late changes. To end it and risk losing them,"
+                        + " annotate the Table with " + Annotations.DISCARD_LATE_CHANGES + "=true."
+                : "";
+    }
+
+    private Optional<Fact> lateChangesNotApplied() {
+        return Optional.ofNullable(state)
+                .map(MigrationState::problem)
+                .filter(problem -> LATE_CHANGES_NOT_APPLIED.equals(problem.reason()))
+                .map(problem -> unsynced(
+                        ConditionReason.LATE_CHANGES_NOT_APPLIED,
+                        "Writes from before the cutover arrived late and were not applied." + MERGE));
     }
 
     /** The pool's reasons are finer, and a newer release may add some. */
@@ -139,6 +175,7 @@ record MigrationFacts(Migration spec, MigrationState state) {
                     "StreamDisabled",
                     "StreamViewTypeUnsupported",
                     "InvalidItem",
+                    "LateChangesUnknown",
                     "ExportUnusable" -> ConditionReason.SOURCE_UNUSABLE;
             case "MigrationRemoved" -> ConditionReason.MIGRATION_REMOVED;
             case "RecoveryNeedsDecision" -> ConditionReason.RECOVERY_NEEDS_DECISION;
@@ -154,8 +191,8 @@ record MigrationFacts(Migration spec, MigrationState state) {
                 .map(known -> unsynced(
                         ConditionReason.SOURCE_STILL_WRITTEN,
                         known.cutoverTime() != null
-                                ? "A client has written to the source after the cutover, and this table lacks those"
-                                        + " writes. Stop the client, or point it to this table."
+                                ? "Stop any client that still writes to the source. The source has writes that this"
+                                        + " table lacks." + MERGE
                                 : "A client still writes to the source. Stop it, so that the cutover can complete."));
     }
 

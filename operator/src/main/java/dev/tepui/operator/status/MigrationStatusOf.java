@@ -48,7 +48,8 @@ public final class MigrationStatusOf {
                         state.sourceStillWritten(),
                         time(state.cutoverTime()),
                         describe(state.lastVerification()),
-                        describe(state.problem()));
+                        describe(state.problem()),
+                        state.definition().at("/source/credentialsSecretName").textValue());
     }
 
     private static MigrationProblem describe(MigrationState.Problem problem) {

@@ -62,6 +62,7 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.INDEX_BEHIND,
                     ConditionReason.SINK_FAILING,
                     ConditionReason.SINK_BEHIND,
+                    ConditionReason.LATE_CHANGES_NOT_APPLIED,
                     ConditionReason.MIGRATION_BEHIND,
                     ConditionReason.MIGRATION_FAILING,
                     ConditionReason.MIGRATION_REMOVED,

@@ -274,10 +274,12 @@ public final class FakeNodeClient implements NodeClient {
         }
         ObjectMapper json = new ObjectMapper();
         ObjectNode state = before == null ? json.createObjectNode().put("phase", "Starting") : json.valueToTree(before);
-        if (!declared.get().isNull()) {
-            state.put("removed", false).set("definition", declared.get());
-        } else if (before == null || before.writable()) {
+        if (declared.get().has("source")) {
+            state.put("removed", false).put("awaitsLateChanges", false).set("definition", declared.get());
+        } else if (before == null || declared.get().has(MigrationState.DISCARD_LATE_CHANGES)) {
             return null;
+        } else if (before.writable()) {
+            state.put("removed", true).put("awaitsLateChanges", true);
         } else {
             state.put("removed", true)
                     .putObject("problem")

@@ -53,6 +53,18 @@ class CredentialsPlanTest {
     }
 
     @Test
+    void shouldKeepTheSecretOfARemovedMigrationUntilItHasEnded() {
+        Table orders = table("orders", "");
+        orders.setStatus(Serialization.unmarshal("migration: {credentialsSecretName: source}", TableStatus.class));
+        Secret source = labelled("source", "AWS_ACCESS_KEY_ID", "id");
+        assertThat(CredentialsPlan.of(observed(List.of(orders), source)).file()).isPresent();
+
+        orders.getStatus().setMigration(null);
+
+        assertThat(CredentialsPlan.of(observed(List.of(orders), source)).file()).isEmpty();
+    }
+
+    @Test
     void shouldReportMissingAndUnlabelledSecretsOnlyToTheirTables() {
         Table orders = table("orders", sink("absent"));
         Table carts = table("carts", sink("database"));

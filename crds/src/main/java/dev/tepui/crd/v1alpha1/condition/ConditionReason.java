@@ -185,6 +185,10 @@ public enum ConditionReason {
     MIGRATION_BEHIND("MigrationBehind"),
     /** A client writes to the source of a migration although {@code primary} is {@code Target}. */
     SOURCE_STILL_WRITTEN("SourceStillWritten"),
+    /** Writes from before the cutover arrived too late to be applied. The table's items may be newer. */
+    LATE_CHANGES_NOT_APPLIED("LateChangesNotApplied"),
+    /** The spec no longer has the migration, but late changes of its source can still arrive. The table is writable. */
+    MIGRATION_ENDING("MigrationEnding"),
     /** The members have no credentials for the source of a migration. */
     SOURCE_CREDENTIALS_MISSING("SourceCredentialsMissing"),
     /** The source of a migration rejects the credentials, or denies an operation. */
