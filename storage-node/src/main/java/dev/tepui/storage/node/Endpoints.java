@@ -3,7 +3,7 @@ package dev.tepui.storage.node;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
-import dev.tepui.storage.group.consensus.DiskHealth;
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.node.admin.AdminRoutes;
 import dev.tepui.storage.node.admin.AdminServer;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param admin null for the standalone server
  * @param functions the Lambda Runtime API
  * @param failures the known failures that only a restart can fix; never blocks
- * @param disk the health of the data volume; never blocks
+ * @param consensus the source of the disk's health
  */
 public record Endpoints(
         Admin admin,
@@ -26,7 +26,7 @@ public record Endpoints(
         RegionWork regions,
         RuntimeApiServer.Parts functions,
         Supplier<List<String>> failures,
-        Supplier<DiskHealth> disk,
+        Consensus consensus,
         Scheduler scheduler,
         CollectorRegistry metrics) {
     /** The admin API. */

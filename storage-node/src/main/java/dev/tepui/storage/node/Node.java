@@ -225,7 +225,7 @@ public final class Node implements AutoCloseable {
                 work.regions(),
                 sinks.functions(),
                 this::failures,
-                engines.consensus()::diskHealth,
+                engines.consensus(),
                 scheduler,
                 metrics);
     }

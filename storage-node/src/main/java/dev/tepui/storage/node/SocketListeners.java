@@ -3,6 +3,7 @@ package dev.tepui.storage.node;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.connection.ClientServer;
 import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.node.admin.AdminServer;
 import dev.tepui.storage.node.metrics.ProcessMetrics;
 import dev.tepui.storage.node.tls.NodeTls;
@@ -44,7 +45,10 @@ final class SocketListeners implements Listeners {
         ProcessMetrics.register(endpoints.metrics());
         admin = endpoints.admin() == null ? null : openAdminPort(endpoints.admin(), tls);
         servers = Api.Servers.of(vertx, endpoints.api());
-        liveness = new LivenessCheck(endpoints.failures(), endpoints.disk());
+        Consensus consensus = endpoints.consensus();
+        // The catalogue on a stalled disk falls behind, and leaving the Service does not end open connections.
+        servers.api().closeConnectionsWhile(() -> consensus.diskHealth().isStalled() && consensus.avoidsLeadership());
+        liveness = new LivenessCheck(endpoints.failures(), consensus::diskHealth);
         liveness.watch("scheduler", task -> endpoints.scheduler().schedule(task, 0));
         liveness.start();
     }

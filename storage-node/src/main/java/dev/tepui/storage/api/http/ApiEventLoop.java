@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** The part of the API server that runs on one event loop. */
 final class ApiEventLoop extends ClientLoop {
@@ -20,13 +21,14 @@ final class ApiEventLoop extends ClientLoop {
     private final IdleConnectionReaper<HttpConnection> watch;
     private final Map<String, ApiServer.Route> routes;
 
-    ApiEventLoop(ApiServer.Parts parts, Map<String, ApiServer.Route> routes) {
+    ApiEventLoop(ApiServer.Parts parts, Map<String, ApiServer.Route> routes, BooleanSupplier closing) {
         super(parts.config());
         this.routes = routes;
         ApiServerConfig config = parts.config();
         this.options = options(config.host(), config.port());
         this.watch = new IdleConnectionReaper<>(config, HttpConnection::close);
         this.exchanges = new ApiExchanges(parts, watch);
+        exchanges.closeConnectionsWhile(closing);
     }
 
     @Override
@@ -36,7 +38,7 @@ final class ApiEventLoop extends ClientLoop {
 
     @Override
     protected void closeConnectionsAfterResponse() {
-        exchanges.closeConnectionsAfterResponse();
+        exchanges.closeConnectionsWhile(() -> true);
     }
 
     @Override

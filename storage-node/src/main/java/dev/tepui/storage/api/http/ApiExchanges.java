@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Receives the HTTP requests of one event loop, and passes operations to an {@link OperationExchange}. An immediately
@@ -53,9 +54,9 @@ final class ApiExchanges implements AutoCloseable {
         return loop.inFlight();
     }
 
-    /** Makes every later response close its connection. Thread-safe. */
-    void closeConnectionsAfterResponse() {
-        loop.sender.closeConnectionsAfterResponse();
+    /** Makes each response close its connection while the condition holds. Thread-safe. */
+    void closeConnectionsWhile(BooleanSupplier condition) {
+        loop.sender.closeConnectionsWhile(condition);
     }
 
     /** Called when a request's headers have arrived. */

@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32;
 
@@ -57,16 +58,16 @@ final class ResponseSender {
 
     private final HttpDate date;
     private final CRC32 crc = new CRC32();
-    private volatile boolean closing;
+    private volatile BooleanSupplier closing = () -> false;
 
     /** @param epochMillis the clock for the Date header */
     ResponseSender(LongSupplier epochMillis) {
         date = new HttpDate(epochMillis);
     }
 
-    /** Makes every later response close its connection. Thread-safe. */
-    void closeConnectionsAfterResponse() {
-        closing = true;
+    /** Makes each response close its connection while the condition holds. Thread-safe. */
+    void closeConnectionsWhile(BooleanSupplier condition) {
+        closing = condition;
     }
 
     /**
@@ -113,7 +114,7 @@ final class ResponseSender {
         HttpServerResponse response =
                 addCommonHeaders(request.response(), requestId).setStatusCode(status);
         // Closes the connection, so that the client's retry may reach another node.
-        if (closing || status >= SERVER_ERROR_MIN_STATUS) {
+        if (closing.getAsBoolean() || status >= SERVER_ERROR_MIN_STATUS) {
             response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         }
         if (request.headers().contains(HttpHeaders.ORIGIN)) {

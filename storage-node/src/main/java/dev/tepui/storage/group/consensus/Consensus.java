@@ -80,7 +80,10 @@ public interface Consensus extends AutoCloseable {
         return DiskHealth.HEALTHY;
     }
 
-    /** Returns whether leadership should not be transferred here, because another member has a much better disk. */
+    /**
+     * Returns whether leadership should not be transferred here, because the disk is faulty and that of another voter
+     * is not.
+     */
     default boolean avoidsLeadership() {
         return false;
     }

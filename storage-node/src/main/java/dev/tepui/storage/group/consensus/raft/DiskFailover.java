@@ -27,7 +27,7 @@ final class DiskFailover {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFailover.class);
     private static final ErrorResponse REJECTION = ErrorResponse.newBuilder()
             .setErrorCode(RaftError.EBUSY.getNumber())
-            .setErrorMsg("the member's disk is stalled or slow")
+            .setErrorMsg(Participation.REASON)
             .build();
 
     private final Endpoint self;

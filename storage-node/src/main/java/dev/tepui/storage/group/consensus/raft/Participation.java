@@ -11,6 +11,9 @@ enum Participation {
     /** The replica also rejects all requests, which would otherwise queue up for its stalled disk. */
     NONE;
 
+    /** The error of a dropped or rejected request. */
+    static final String REASON = "the member's disk is stalled or slow";
+
     boolean sends(Object request) {
         return this == FULL || request instanceof GetFileRequest;
     }

@@ -92,7 +92,7 @@ final class PromptRpcClient implements RpcClient {
             Endpoint endpoint, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws RemotingException {
         if (!participation.get().sends(request)) {
-            throw new RemotingException("this member's disk is stalled or slow");
+            throw new RemotingException(Participation.REASON);
         }
         if (request instanceof AppendEntriesRequest append) {
             append(

@@ -4,15 +4,17 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
+import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Marker;
 
 /**
  * Drops the lines that JRaft logs for every group and every attempt to reach a member, while {@link UnreachableMembers}
- * reports that member. All other lines pass, and so does everything if JRaft logs at INFO or below. {@code logback.xml}
- * installs the filter.
+ * reports that member or a {@link DiskMonitor} reports the cause. All other lines pass, and so does everything if JRaft
+ * logs at INFO or below. {@code logback.xml} installs the filter.
  */
 public final class UnreachableMemberFilter extends TurboFilter {
     /** How the formats of those lines begin in JRaft 1.4.1. */
@@ -38,7 +40,9 @@ public final class UnreachableMemberFilter extends TurboFilter {
                 && logger.getName().startsWith("com.alipay.sofa.jraft.")
                 && logger.getEffectiveLevel().isGreaterOrEqual(Level.WARN)
                 && FAILED_ATTEMPTS.stream().anyMatch(format::startsWith);
-        return isFailedAttempt && namesUnreachableMember(arguments) ? FilterReply.DENY : FilterReply.NEUTRAL;
+        return isFailedAttempt && (namesUnreachableMember(arguments) || namesDiskFault(arguments))
+                ? FilterReply.DENY
+                : FilterReply.NEUTRAL;
     }
 
     private static boolean namesUnreachableMember(Object[] arguments) {
@@ -49,5 +53,11 @@ public final class UnreachableMemberFilter extends TurboFilter {
             }
         }
         return false;
+    }
+
+    private static boolean namesDiskFault(Object[] arguments) {
+        return Arrays.stream(arguments)
+                .anyMatch(argument -> argument instanceof Status status
+                        && String.valueOf(status.getErrorMsg()).endsWith(Participation.REASON));
     }
 }
