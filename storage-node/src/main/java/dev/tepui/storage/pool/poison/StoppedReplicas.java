@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.poison;
 
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StoppedLog;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
@@ -103,11 +104,15 @@ public final class StoppedReplicas implements ReplicaStates {
     }
 
     private void stopAt(PoisonEntry entry) {
-        // The failure may have left the state machine's memory different from the store.
-        close(entry.group());
-        if (open(entry.group()).applied().index() < entry.index()) {
+        if (reopen(entry.group()).applied().index() < entry.index()) {
             failed.put(entry.group(), entry);
         }
+    }
+
+    /** A failure may have left the state machine's memory different from the store. */
+    private StateMachine reopen(int group) {
+        close(group);
+        return open(group);
     }
 
     /** May block on the disk. */
@@ -131,7 +136,15 @@ public final class StoppedReplicas implements ReplicaStates {
     /** Promises not to apply the entry, if that is still possible. */
     void hold(PoisonEntry entry) {
         if (stateOf(entry) == EntryState.UNAPPLIED) {
+            boolean hasFailed = consensus
+                    .replica(entry.group())
+                    .map(Replica::status)
+                    .filter(Readiness::isFailed)
+                    .isPresent();
             consensus.stop(entry.group());
+            if (hasFailed) {
+                reopen(entry.group());
+            }
         }
         // The replica may have applied the entry before it stopped. It is then started again.
         if (stateOf(entry) == EntryState.UNAPPLIED) {
