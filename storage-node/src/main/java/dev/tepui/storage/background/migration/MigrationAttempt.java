@@ -219,8 +219,11 @@ final class MigrationAttempt implements AutoCloseable {
         if (feed.consumedMillis() < rollback.quietUntilMillis()) {
             return;
         }
-        boolean restores =
-                recorder.state().mayDiffer() && table.migration().cutover().epoch() != 0;
+        Migration.Cutover cutover = table.migration().cutover();
+        // A write that changed nothing here has no reverse write, but may have overtaken a late change.
+        boolean mayDiffer =
+                recorder.state().mayDiffer() || !recorder.state().late().areComplete(cutover);
+        boolean restores = mayDiffer && cutover.epoch() != 0;
         long pauseMillis = context.runner().nowMillis() + RESTORE_MILLIS;
         while (restores && !rollback.tryRestore()) {
             if (context.runner().nowMillis() >= pauseMillis) {

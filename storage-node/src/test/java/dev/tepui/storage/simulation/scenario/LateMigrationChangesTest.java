@@ -48,6 +48,26 @@ class LateMigrationChangesTest {
         });
     }
 
+    /** Deleting an absent item leaves no change for reverse replication. */
+    @Test
+    void shouldRollBackTheDeletionOfAnItemWhoseInsertHasNotArrived() {
+        whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
+            declare(reversible("Source"));
+            source.set("deleted", "late");
+            declare(reversible("Target"));
+            awaitStatus("CutOver");
+            region.pool()
+                    .client()
+                    .once("DeleteItem", "{'TableName': '" + Region.TABLE + "', 'Key': {'pk': {'S': 'deleted'}}}")
+                    .expecting();
+
+            declare(reversible("Source"));
+
+            awaitStatus("Following");
+            assertThat(region.items()).containsOnlyKeys("old");
+        });
+    }
+
     @Test
     void shouldNotBlameAClientForALateChangeThatLostToANewerWrite() {
         whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
@@ -163,6 +183,10 @@ class LateMigrationChangesTest {
     private static String migration(String primary) {
         return "{'source': {'tableName': 'source', 'region': 'us-west-2'}, 'quietPeriodSeconds': 2, 'primary': '%s'}"
                 .formatted(primary);
+    }
+
+    private static String reversible(String primary) {
+        return "{'reverseReplication': true, " + migration(primary).substring(1);
     }
 
     private void declare(String migration) {
