@@ -137,6 +137,15 @@ groups:
             Flushes or compactions are behind, so writes to the store wait more than 10% of the time. Check the
             throughput of the member's volume and its CPU usage.
           runbook_url: "docs/monitoring.md#tepuiwritestalls"
+      - alert: TepuiDiskUnresponsive
+        expr: max without (state) (tepui_disk_fault) == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk of member {{ $labels.namespace }}/{{ $labels.pod }} is stalled or slow
+          description: Members with faster disks take over if they have quorum. Check the volume and its node.
+          runbook_url: "docs/monitoring.md#tepuidiskunresponsive"
       - alert: TepuiDiskFillsUp
         expr: tepui_disk_free_bytes < 0.15 * tepui_disk_total_bytes
         for: 10m

@@ -345,6 +345,26 @@ tests:
               description: A replication group rejects writes that add data if a majority of its members is low on space. Expand the volumes now.
               runbook_url: docs/monitoring.md#tepuidiskalmostfull
 
+  - name: a slow disk that stalls
+    interval: 1m
+    input_series:
+      - series: tepui_disk_fault{namespace="shop", pod="default-a-0", state="slow"}
+        values: 0 1 1 0
+      - series: tepui_disk_fault{namespace="shop", pod="default-a-0", state="stalled"}
+        values: 0 0 0 1
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: TepuiDiskUnresponsive
+        exp_alerts: []
+      - eval_time: 3m
+        alertname: TepuiDiskUnresponsive
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, pod: default-a-0}
+            exp_annotations:
+              summary: The disk of member shop/default-a-0 is stalled or slow
+              description: Members with faster disks take over if they have quorum. Check the volume and its node.
+              runbook_url: docs/monitoring.md#tepuidiskunresponsive
+
   - name: vectors
     interval: 1m
     input_series:

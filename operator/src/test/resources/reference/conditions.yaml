@@ -140,6 +140,14 @@ reasons:
     StoragePool: StorageLow=True
     action: Increase `spec.storage.size`, or delete items.
     see: disks.md#low-and-full-disks
+  DiskStalled:
+    StoragePool: StorageUnresponsive=True
+    action: Check the events of the member's PVC and node.
+    see: disks.md#slow-and-stalled-disks
+  DiskSlow:
+    StoragePool: StorageUnresponsive=True
+    action: Check the IOPS and throughput limits of the volume, and the other workloads on its node.
+    see: disks.md#slow-and-stalled-disks
   Reachable:
     StoragePool: ObjectStoreReachable=True, RegionsReachable=True
     action: None, unless the message asks you to copy a new CA certificate to the other regions.

@@ -34,6 +34,7 @@ final class PoolProblems {
                     ConditionType.PAUSED,
                     ConditionType.QUORUM_LOST,
                     ConditionType.STORAGE_LOW,
+                    ConditionType.STORAGE_UNRESPONSIVE,
                     ConditionType.CREDENTIALS_INVALID,
                     ConditionType.INDEXES_BEHIND,
                     ConditionType.TERMINAL)
@@ -139,6 +140,11 @@ final class PoolProblems {
         if (metrics == null) {
             return;
         }
+        metrics.by("state", "tepui_disk_fault").forEach((state, value) -> {
+            if (value == 1) {
+                problems.add(alert(resource, "TepuiDiskUnresponsive", "The disk is " + state + "."));
+            }
+        });
         if (member.diskUsedBytes() != null && member.diskUsedBytes() > DISK_USED_MAX * member.diskTotalBytes()) {
             problems.add(alert(resource, "TepuiDiskFillsUp", "The volume has less than 15% free space."));
         }

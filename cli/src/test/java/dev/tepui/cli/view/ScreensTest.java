@@ -75,6 +75,8 @@ class ScreensTest {
         String trouble = """
                 tepui_ready 0.0
                 tepui_disk_free_bytes 1.0E9
+                tepui_disk_fault{state="slow",} 0.0
+                tepui_disk_fault{state="stalled",} 1.0
                 tepui_raft_lag_entries{group="0",} 20000.0
                 tepui_certificate_expiry_seconds{use="api",} -3600.0
                 """;

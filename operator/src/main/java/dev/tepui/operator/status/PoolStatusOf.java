@@ -217,6 +217,7 @@ public final class PoolStatusOf {
         }
         QuorumLossStatusOf.fact(observed, plan.recovery()).ifPresent(facts::add);
         StorageLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
+        DiskFaultFact.of(observed).ifPresent(facts::add);
         ObjectStoreFact.of(observed).ifPresent(facts::add);
         facts.add(AwsAccessFact.of(observed.pool().getSpec(), observed.statuses()));
         facts.addAll(RecoveryFacts.of(observed, conditionsBefore(observed.pool())));

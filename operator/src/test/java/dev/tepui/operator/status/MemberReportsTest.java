@@ -126,6 +126,21 @@ class MemberReportsTest {
     }
 
     @Test
+    void shouldNameTheMemberWhoseDiskIsStalledOrSlow() {
+        Map.of("stalled", "DiskStalled", "slow", "DiskSlow").forEach((fault, reason) -> {
+            String report = COMPLIANT.replace("\"low\": false", "\"fault\": \"" + fault + "\"");
+
+            Condition condition = Conditions.find(reconcile(report), ConditionType.STORAGE_UNRESPONSIVE)
+                    .orElseThrow();
+
+            assertThat(condition.getReason()).isEqualTo(reason);
+            assertThat(condition.getMessage()).startsWith("The disk of default-b-0 is " + fault + ". Members");
+        });
+        assertThat(Conditions.find(reconcile(COMPLIANT), ConditionType.STORAGE_UNRESPONSIVE))
+                .isEmpty();
+    }
+
+    @Test
     void shouldKeepStorageLowUntilThatMemberReportsFreeSpace() {
         reconcile(COMPLIANT.replace("\"low\": false", "\"low\": true"));
 

@@ -68,6 +68,10 @@ public enum ConditionReason {
     EXPANSION_REFUSED("ExpansionRefused"),
     /** Volumes are almost full. A group without space on a majority of its members rejects new data. */
     VOLUMES_ALMOST_FULL("VolumesAlmostFull"),
+    /** A read or sync on the disk of a member has been waiting for three seconds or longer. */
+    DISK_STALLED("DiskStalled"),
+    /** Reads and syncs on the disk of a member have recently taken 100 ms or longer. */
+    DISK_SLOW("DiskSlow"),
     /** The object store, or the pools of all other regions, respond. */
     REACHABLE("Reachable"),
     /** A member cannot read or write the object store; the message gives the reason and the remedy. */

@@ -17,6 +17,8 @@ public enum ConditionType {
     QUORUM_LOST("QuorumLost"),
     /** True while the volume of a member is almost full; absent otherwise. */
     STORAGE_LOW("StorageLow"),
+    /** True while a member reports that its disk is stalled or slow; absent otherwise. */
+    STORAGE_UNRESPONSIVE("StorageUnresponsive"),
     /** Whether backups can be written; absent if the pool has no object store, and while no member reports it. */
     OBJECT_STORE_REACHABLE("ObjectStoreReachable"),
     /** False while backups in the object store need an encryption key that the pool lacks; absent otherwise. */
