@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  * non-blocking.
  */
 final class ApplyBacklog {
-    /** Five of the largest items. One proposal may exceed the remaining room. */
-    static final long MAX_BYTES = 5L * ItemSize.ITEM_MAX_BYTES;
+    /** Two of the largest items: one is applied while the next is replicated. A proposal may exceed the room. */
+    static final long MAX_BYTES = 2L * ItemSize.ITEM_MAX_BYTES;
 
     /** A smaller proposal is not counted, because a group applies its whole queue of those within seconds. */
     static final long COUNTED_MIN_BYTES = 16 << 10;

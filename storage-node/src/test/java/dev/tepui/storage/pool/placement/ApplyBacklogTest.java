@@ -20,12 +20,12 @@ class ApplyBacklogTest {
     @Test
     void shouldProposeTheNextWriteWhenOneEnds() {
         IntStream.range(0, 64).forEach(i -> submit(1, 0, ItemSize.ITEM_MAX_BYTES));
-        assertThat(proposed).hasSize(5);
+        assertThat(proposed).hasSize(2);
 
         proposed.get(0).complete(null);
         proposed.get(1).completeExceptionally(new IllegalStateException());
 
-        assertThat(proposed).hasSize(7);
+        assertThat(proposed).hasSize(4);
     }
 
     @Test
