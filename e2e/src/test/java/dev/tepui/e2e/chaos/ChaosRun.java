@@ -17,19 +17,21 @@ import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 /** Plays rounds with consecutive seeds on one pool, and meanwhile watches for exits and outages. */
 final class ChaosRun {
     private static final String LEDGER_TABLE = "ledger";
+    private static final Duration BURST_LIMIT = Duration.ofSeconds(10);
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(100);
 
     private final ChaosPool pool;
     private final JsonClient client;
     private final Journal journal;
-    private final Duration burstLimit;
+    private final int percent;
     private volatile long seed;
 
-    ChaosRun(ChaosPool pool, JsonClient client, Journal journal, Duration burstLimit) {
+    /** {@code percent} scales the duration of bursts and the number of small writes. */
+    ChaosRun(ChaosPool pool, JsonClient client, Journal journal, int percent) {
         this.pool = pool;
         this.client = client;
         this.journal = journal;
-        this.burstLimit = burstLimit;
+        this.percent = percent;
     }
 
     /** The seed of the latest round. */
@@ -91,6 +93,8 @@ final class ChaosRun {
 
     private void play(Round round, Ledger ledger, AvailabilityProbe probe) throws Exception {
         journal.add("seed=" + round.seed() + " " + round.table() + " " + round.items());
+        Duration burstLimit = BURST_LIMIT.multipliedBy(percent).dividedBy(100);
+        int smallWrites = round.smallWrites() * percent / 100;
         TableWorkload workload = new TableWorkload(round, pool, client, journal);
         workload.createTable();
         workload.load(burstLimit.multipliedBy(2));
@@ -104,8 +108,8 @@ final class ChaosRun {
                 pool.healDisks();
             }
         }
-        journal.add("awaiting smallWrites=" + round.smallWrites());
-        ledger.awaitMore(round.smallWrites());
+        journal.add("awaiting smallWrites=" + smallWrites);
+        ledger.awaitMore(smallWrites);
         // The end of the fault must not be what ends an outage.
         probe.awaitService();
 

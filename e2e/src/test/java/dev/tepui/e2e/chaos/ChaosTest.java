@@ -29,7 +29,7 @@ class ChaosTest {
     @Slow
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldSurviveEachFaultOnce() throws Exception {
-        run("shouldSurviveEachFaultOnce", LongStream.range(SEED, SEED + Fault.values().length), Duration.ofSeconds(1));
+        run("shouldSurviveEachFaultOnce", LongStream.range(SEED, SEED + Fault.values().length), 10);
     }
 
     @Test
@@ -39,17 +39,17 @@ class ChaosTest {
         Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("tepui.chaos.minutes", 30)));
         LongStream seeds =
                 LongStream.iterate(SEED, seed -> seed == SEED || Instant.now().isBefore(end), seed -> seed + 1);
-        run("shouldSurviveALongRun", seeds, Duration.ofSeconds(10));
+        run("shouldSurviveALongRun", seeds, 100);
     }
 
-    private void run(String test, LongStream seeds, Duration burstLimit) throws Exception {
+    private void run(String test, LongStream seeds, int percent) throws Exception {
         String checkout = System.getProperty("tepui.chaos.checkout");
         ProjectFiles build = checkout == null ? ProjectFiles.find() : new ProjectFiles(Path.of(checkout));
         Journal journal = new Journal();
         try (ChaosPool pool = new ChaosPool(build, directory, journal);
                 JsonClient client = new JsonClient()) {
             pool.start();
-            ChaosRun run = new ChaosRun(pool, client, journal, burstLimit);
+            ChaosRun run = new ChaosRun(pool, client, journal, percent);
             try {
                 run.play(seeds);
             } catch (AssertionError | ExecutionException e) {

@@ -53,7 +53,8 @@ final class DaxWriter implements AutoCloseable {
             }
             return JsonClient.ACKNOWLEDGED;
         } catch (SdkException e) {
-            return "%s: %.70s".formatted(e.getClass().getSimpleName(), e.getMessage());
+            return String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause())
+                    .split(" \\(Service", 2)[0];
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.tepui.e2e.chaos;
 
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -29,12 +32,12 @@ final class RequestBodies {
         this.table = round.tableName();
         this.items = round.items();
         this.burst = burst;
-        this.operand = items.shape().value(burst.operandBytes());
+        this.operand = encoded(items.shape().value(burst.operandBytes()));
         this.nowSeconds = now.getEpochSecond();
         attributes = new HashMap<>(ValueShape.attributes(items.tinyAttributes()));
-        attributes.put("v", items.shape().value(items.payloadBytes()));
+        attributes.put("v", encoded(items.shape().value(items.payloadBytes())));
         attributes.put("n", ONE);
-        attributes.put("e", ValueShape.list(round.table().dimensions(), ONE));
+        attributes.put("e", encoded(ValueShape.list(round.table().dimensions(), ONE)));
     }
 
     /** The burst's number of items per request, or as many as fit into a request. */
@@ -142,6 +145,11 @@ final class RequestBodies {
 
     private String returnValues() {
         return burst.returnsItems() ? "ALL_OLD" : "NONE";
+    }
+
+    /** Serializes a large value once, which leaves more CPU for the members. */
+    private static Object encoded(Object value) {
+        return new RawValue(new SerializedString(new String(JsonClient.encode(value), StandardCharsets.UTF_8)));
     }
 
     private static Stream<String> placeholders(String text) {
