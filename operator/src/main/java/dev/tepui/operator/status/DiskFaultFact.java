@@ -19,7 +19,7 @@ final class DiskFaultFact {
         if (faulty.isEmpty()) {
             return Optional.empty();
         }
-        boolean isStalled = faulty.stream().anyMatch(node -> node.disk().fault().equals("stalled"));
+        boolean isStalled = faulty.stream().anyMatch(DiskFaultFact::isStalled);
         String disks = faulty.stream()
                 .map(node -> "The disk of " + node.node() + " is " + node.disk().fault() + ". ")
                 .sorted()
@@ -28,5 +28,40 @@ final class DiskFaultFact {
                 ConditionType.STORAGE_UNRESPONSIVE,
                 isStalled ? ConditionReason.DISK_STALLED : ConditionReason.DISK_SLOW,
                 disks + "Members with faster disks take over if they have quorum. Check the volume and its node."));
+    }
+
+    /** Returns the Ready condition if a group needs a stalled disk for its quorum. It keeps its leader meanwhile. */
+    static Optional<Fact> notReady(ObservedPool observed) {
+        List<NodeStatus> nodes = observed.statuses();
+        List<NodeStatus> stalled =
+                nodes.stream().filter(DiskFaultFact::isStalled).toList();
+        return nodes.stream()
+                .flatMap(node -> node.groups().stream())
+                .filter(group -> group.isLeader() && voters(stalled, group) > 0)
+                .filter(group -> 2 * (voters(nodes, group) - voters(stalled, group))
+                        <= group.peers().size())
+                .findFirst()
+                .map(group -> new Fact(
+                        ConditionType.READY,
+                        // A member that does not respond to the operator may still complete the quorum.
+                        2 * voters(stalled, group) >= group.peers().size() ? Fact.Truth.FALSE : Fact.Truth.UNKNOWN,
+                        ConditionReason.MEMBERS_NOT_READY,
+                        "Too few members report a working disk for a quorum. The disk is stalled on "
+                                + stalled.stream()
+                                        .map(NodeStatus::node)
+                                        .sorted()
+                                        .collect(Collectors.joining(", "))
+                                + "."));
+    }
+
+    private static long voters(List<NodeStatus> nodes, NodeStatus.Group group) {
+        return nodes.stream()
+                .flatMap(node -> node.groups().stream())
+                .filter(replica -> replica.group() == group.group() && !"LEARNER".equals(replica.role()))
+                .count();
+    }
+
+    private static boolean isStalled(NodeStatus node) {
+        return node.disk() != null && "stalled".equals(node.disk().fault());
     }
 }

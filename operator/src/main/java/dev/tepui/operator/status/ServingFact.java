@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.PoolPlan;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,6 +40,10 @@ final class ServingFact {
         }
         if (!observed.hasReadyMember()) {
             return withoutReadyMember(observed);
+        }
+        Optional<Fact> stalledDisks = DiskFaultFact.notReady(observed);
+        if (stalledDisks.isPresent()) {
+            return stalledDisks.get();
         }
         SortedSet<String> absent = new TreeSet<>(observed.unreachableHosts());
         observed.statuses().stream()
