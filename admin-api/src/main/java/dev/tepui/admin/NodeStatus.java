@@ -63,6 +63,11 @@ public record NodeStatus(
         groups = groups == null ? List.of() : List.copyOf(groups);
     }
 
+    /** The groups that poison entries have stopped on this node. */
+    public List<StoppedGroup> stoppedGroups() {
+        return quorum == null ? List.of() : quorum.stopped();
+    }
+
     /**
      * Where migrations, imports and exports may use a node's credentials.
      *

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * after its node fails, and a serving member may be unreachable for the operator. A member is <em>available</em> if it
  * reports ready and Kubernetes agrees. It is <em>missing</em> if it reports not ready, or does not respond and is not
  * ready in Kubernetes. Any other member is unknown: it does not count as available, but is treated as if it were
- * serving.
+ * serving. A member counts as ready here if only {@link GroupOutages} keep it from reporting so.
  *
  * <p>A replication group is on one cell, with a replica in every zone. A restart therefore preserves quorum in these
  * cases:
@@ -132,14 +132,14 @@ record MemberAvailability(List<ZoneRollout> zones, MemberStates members) {
      * If no member responds at all, the operator itself is probably partitioned, so the StatefulSets' counts decide.
      */
     private boolean mayBeReady(String pod) {
-        return members.responding().isEmpty() || members.ready().contains(pod);
+        return members.responding().isEmpty() || members.serving().contains(pod);
     }
 
     private boolean isMissing(ZoneRollout zone, int cell) {
         List<String> pods = zone.pods();
         return cell >= pods.size()
                 || (responds(zone, cell)
-                        ? !members.ready().contains(pods.get(cell))
+                        ? !members.serving().contains(pods.get(cell))
                         : members.down().contains(pods.get(cell)));
     }
 

@@ -1,7 +1,9 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -16,6 +18,7 @@ import java.util.stream.Collectors;
  *
  * @param responding the members that respond
  * @param ready the members that report ready and are not terminating
+ * @param serving the ready members, and those that would be ready without the {@link GroupOutages}
  * @param down the members that do not respond and are not ready in Kubernetes
  * @param broken the members that cannot run as configured; see {@link MemberPod#broken}
  * @param strays the members with a template revision that their StatefulSet no longer has
@@ -25,6 +28,7 @@ import java.util.stream.Collectors;
 record MemberStates(
         Set<String> responding,
         Set<String> ready,
+        Set<String> serving,
         Set<String> down,
         Set<String> broken,
         Set<String> strays,
@@ -37,15 +41,19 @@ record MemberStates(
                 .collect(Collectors.toMap(member -> names.pod(member.zone(), member.cell()), Member::host));
         Predicate<String> responses = pod -> observed.respondingHosts().contains(hosts.get(pod));
         Map<String, MemberPod> pods = observed.pods();
+        GroupOutages outages = GroupOutages.of(observed.statuses());
+        Predicate<String> stays = pod -> !leaves(pods.get(pod));
+        Predicate<String> reportsReady = pod -> observed.isReady(hosts.get(pod));
+        Predicate<String> passesProbe =
+                pod -> pods.containsKey(pod) && pods.get(pod).ready();
+        Predicate<String> servesOtherGroups = passesProbe.and(
+                pod -> observed.members().get(hosts.get(pod)) instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)
+                        && outages.explainUnreadinessOf(node));
         return new MemberStates(
                 which(hosts, responses),
-                which(hosts, pod -> observed.isReady(hosts.get(pod)) && !leaves(pods.get(pod))),
-                which(
-                        hosts,
-                        responses
-                                .or(pod ->
-                                        pods.containsKey(pod) && pods.get(pod).ready())
-                                .negate()),
+                which(hosts, reportsReady.and(stays)),
+                which(hosts, reportsReady.or(servesOtherGroups).and(stays)),
+                which(hosts, responses.or(passesProbe).negate()),
                 which(pods, pod -> pods.get(pod).broken()),
                 which(
                         pods,

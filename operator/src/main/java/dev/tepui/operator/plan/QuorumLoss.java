@@ -3,6 +3,7 @@ package dev.tepui.operator.plan;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.QuorumState.StalledReplica;
 import dev.tepui.admin.RecoveryPlan;
+import dev.tepui.admin.StoppedGroup;
 import dev.tepui.operator.desired.Fingerprint;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.ArrayList;
@@ -48,7 +49,8 @@ public record QuorumLoss(
     public record Survivor(String host, StalledReplica replica) {}
 
     /**
-     * Empty if every group has quorum, and while a leaderless replica is still starting or may yet find a leader.
+     * Empty if every group has quorum, and while a leaderless replica is still starting or may yet find a leader. A
+     * group that a poison entry has stopped is no quorum loss.
      *
      * @param reports of the bootstrapped members that respond, by host
      * @param epoch the latest recovery epoch of the pool
@@ -65,7 +67,16 @@ public record QuorumLoss(
         List<Integer> withoutReplica = new ArrayList<>();
         SortedSet<String> lost = new TreeSet<>(observed.unreachableHosts());
         boolean hasEmptySurvivor = false;
-        for (int group : leaderlessGroups(observed, members)) {
+        SortedSet<Integer> leaderless = leaderlessGroups(observed, members);
+        List<Integer> stopped = members.values().stream()
+                .flatMap(node -> node.stoppedGroups().stream())
+                .map(StoppedGroup::group)
+                .filter(leaderless::contains)
+                .distinct()
+                .sorted()
+                .toList();
+        stopped.forEach(leaderless::remove);
+        for (int group : leaderless) {
             List<String> holders = members.keySet().stream()
                     .filter(host -> members.get(host).quorum().replicas().contains(group))
                     .toList();
@@ -101,8 +112,8 @@ public record QuorumLoss(
         }
         RecoveryPlan plan = plan(epoch + 1, members, survivors);
         String token = token(observed.statuses(), plan, survivors, lost);
-        return Optional.of(
-                new QuorumLoss(survivors, withoutReplica, lost, obstacle(members, withoutReplica), plan, token));
+        return Optional.of(new QuorumLoss(
+                survivors, withoutReplica, lost, obstacle(members, withoutReplica, stopped), plan, token));
     }
 
     private static boolean hasReplicas(NodeStatus node) {
@@ -141,7 +152,11 @@ public record QuorumLoss(
                 bestInformed.quorum().placement());
     }
 
-    private static Optional<String> obstacle(Map<String, NodeStatus> members, List<Integer> withoutReplica) {
+    private static Optional<String> obstacle(
+            Map<String, NodeStatus> members, List<Integer> withoutReplica, List<Integer> stopped) {
+        if (!stopped.isEmpty()) {
+            return Optional.of("A poison entry has stopped " + describe(stopped) + ".");
+        }
         if (!withoutReplica.isEmpty()) {
             return Optional.of("No reachable member has a replica of " + describe(withoutReplica) + ".");
         }
@@ -161,7 +176,8 @@ public record QuorumLoss(
         return plan.epoch() + "-" + Fingerprint.of(facts);
     }
 
-    private static String describe(List<Integer> groups) {
+    /** Names groups for a message. */
+    public static String describe(List<Integer> groups) {
         return groups.stream()
                 .map(group -> group == NodeStatus.CATALOGUE_GROUP ? "the catalogue" : "group " + group)
                 .collect(Collectors.joining(", "));

@@ -54,7 +54,7 @@ class DrainingZoneTest {
                 .collect(Collectors.toCollection(HashSet::new));
         ready.removeAll(homeless);
         ready.removeAll(unready);
-        MemberStates members = new MemberStates(ready, ready, homeless, Set.of(), Set.of(), true, groupsStay);
+        MemberStates members = new MemberStates(ready, ready, ready, homeless, Set.of(), Set.of(), true, groupsStay);
         return DrainingZone.budget(
                 USUAL,
                 new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), Map.of(), List.of(), pods),

@@ -25,7 +25,7 @@ class EvictionGuardTest {
     }
 
     private static int available(Set<String> responding, Set<String> ready, boolean thirdIsReadyForKubernetes) {
-        MemberStates members = new MemberStates(responding, ready, Set.of(), Set.of(), Set.of(), true, true);
+        MemberStates members = new MemberStates(responding, ready, ready, Set.of(), Set.of(), Set.of(), true, true);
         Map<String, MemberPod> pods = Map.of(
                 "default-a-0", pod(true), "default-b-0", pod(true), "default-c-0", pod(thirdIsReadyForKubernetes));
         return EvictionGuard.allowed(BUDGET, pods, members)

@@ -7,6 +7,7 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.QuorumState;
 import dev.tepui.admin.QuorumState.StalledReplica;
 import dev.tepui.admin.RecoveryPlan;
+import dev.tepui.admin.StoppedGroup;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
@@ -142,6 +143,18 @@ class ForcedRecoveryTest {
         assertThat(decide(new BootstrapPlan.Form("successor", List.of())).epoch())
                 .isZero();
         assertThat(decide(new BootstrapPlan.Formed("successor")).epoch()).isZero();
+    }
+
+    @Test
+    void shouldNotOfferARecoveryOfAStoppedGroup() {
+        List<StoppedGroup> stopped = List.of(new StoppedGroup(0, 7, "PutItem", List.of(), "token", null, null));
+        reports("c", new QuorumState(0, "placement", GROUPS, List.of(log(-1, 2, 10)), null, stopped), "FOLLOWER");
+        confirm();
+        assertThat(loss().obstacle()).contains("A poison entry has stopped group 0.");
+        assertThat(decide().plan()).isEmpty();
+
+        stalls("b", 0, log(-1, 2, 10), log(0, 2, 6));
+        assertThat(decide().loss()).as("a quorum responds").isEmpty();
     }
 
     private static StalledReplica log(int group, long term, long index) {

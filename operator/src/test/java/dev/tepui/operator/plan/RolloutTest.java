@@ -60,7 +60,7 @@ class RolloutTest {
     private MemberStates members() {
         Set<String> responding = without(pods(), silent);
         Set<String> ready = without(responding, unready);
-        return new MemberStates(responding, ready, down(ready), broken, strays, formed, groupsStay);
+        return new MemberStates(responding, ready, ready, down(ready), broken, strays, formed, groupsStay);
     }
 
     /** The unresponsive members that are not ready in Kubernetes, because other pods account for the ready count. */

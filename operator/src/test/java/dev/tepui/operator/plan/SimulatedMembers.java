@@ -108,9 +108,11 @@ final class SimulatedMembers {
                 .map(name -> SimulatedZone.wanted(name, cells, template))
                 .toList();
         Set<String> heard = names(responses.and(pod -> !outOfReach.contains(pod.name())));
+        Set<String> serving = names(pod -> heard.contains(pod.name()) && isReady(pod));
         MemberStates members = new MemberStates(
                 heard,
-                names(pod -> heard.contains(pod.name()) && isReady(pod)),
+                serving,
+                serving,
                 names(pod -> !heard.contains(pod.name()) && !ready.contains(pod.name())),
                 names(pod -> !runs(pod) && !pod.zone().isStarting(pod.cell())),
                 names(pod -> pod.zone().isStray(pod.cell())),
