@@ -2155,6 +2155,50 @@ spec:
                   \ It is -1 until the first reconciliation."
                 format: "int64"
                 type: "integer"
+              poisonEntries:
+                description: "The log entries at which members have stopped a replication\
+                  \ group. Absent if no member reports one."
+                items:
+                  properties:
+                    group:
+                      description: "The number of the replication group. The catalogue\
+                        \ has the number -1."
+                      format: "int64"
+                      type: "integer"
+                    index:
+                      description: "The entry's index in the group's Raft log."
+                      format: "int64"
+                      type: "integer"
+                    members:
+                      description: "The members that have stopped the group at this\
+                        \ entry."
+                      items:
+                        type: "string"
+                      type: "array"
+                    obstacle:
+                      description: "What prevents the rejection or the rebuild. Absent\
+                        \ if nothing does."
+                      type: "string"
+                    operation:
+                      description: "The entry's operation, such as `UpdateItem`."
+                      type: "string"
+                    rebuildingFrom:
+                      description: "A member that has applied the entry, and from\
+                        \ which the stopped replicas are being rebuilt. The entry\
+                        \ cannot be rejected then."
+                      type: "string"
+                    tables:
+                      description: "The tables that the entry names, if any."
+                      items:
+                        type: "string"
+                      type: "array"
+                    token:
+                      description: "To reject exactly this entry, set the annotation\
+                        \ `tepui.dev/reject-entries` to this value. Separate several\
+                        \ tokens with commas."
+                      type: "string"
+                  type: "object"
+                type: "array"
               poolID:
                 description: "The unique ID with which the members bootstrap the pool.\
                   \ Once it is set, `zones`, `replicationGroups`, `region` and `storage.storageClassName`\

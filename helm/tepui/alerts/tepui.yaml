@@ -17,6 +17,19 @@ groups:
             changed.{{ else }}Writes and strongly consistent reads of the group's items fail.{{ end }} Check that a
             majority of the members is running and that they can reach each other.
           runbook_url: "docs/monitoring.md#tepuigroupwithoutleader"
+      - alert: TepuiPoisonEntry
+        expr: max by (namespace, tepui_dev_pool, group) (tepui_group_stopped) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ if eq $labels.group "-1" }}The catalogue{{ else }}Replication group {{ $labels.group }}{{ end }} of pool
+            {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} has a poison entry
+          description: >-
+            At least one member has stopped the group, because a log entry repeatedly fails to apply. The pool's
+            condition PoisonEntry reports what to do.
+          runbook_url: "docs/monitoring.md#tepuipoisonentry"
       - alert: TepuiMemberNotReady
         expr: tepui_ready == 0
         for: 5m

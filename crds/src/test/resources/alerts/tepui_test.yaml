@@ -27,6 +27,25 @@ tests:
               description: Writes and strongly consistent reads of the group's items fail. Check that a majority of the members is running and that they can reach each other.
               runbook_url: docs/monitoring.md#tepuigroupwithoutleader
 
+  - name: a poison entry is reported once per group, unless a rebuild resolves it at once
+    interval: 30s
+    input_series:
+      - series: tepui_group_stopped{namespace="shop", tepui_dev_pool="default", pod="default-a-0", group="3"}
+        values: 1x10
+      - series: tepui_group_stopped{namespace="shop", tepui_dev_pool="default", pod="default-b-0", group="3"}
+        values: 1x10
+      - series: tepui_group_stopped{namespace="shop", tepui_dev_pool="default", pod="default-a-0", group="4"}
+        values: _x4 1 stale
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: TepuiPoisonEntry
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, group: "3"}
+            exp_annotations:
+              summary: Replication group 3 of pool shop/default has a poison entry
+              description: At least one member has stopped the group, because a log entry repeatedly fails to apply. The pool's condition PoisonEntry reports what to do.
+              runbook_url: docs/monitoring.md#tepuipoisonentry
+
   - name: slow fsyncs are reported, but not rare outliers or an idle member
     interval: 1m
     input_series:

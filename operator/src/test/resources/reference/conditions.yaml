@@ -242,8 +242,8 @@ reasons:
   GroupsWithoutLeader:
     StoragePool: Ready=False, Reconciling=True
     action: >-
-      An election takes seconds. If the reason persists, bring back the unavailable members and check the condition
-      `QuorumLost`.
+      An election takes seconds. If the reason persists, bring back the unavailable members and check the conditions
+      `QuorumLost` and `PoisonEntry`.
     see: quorum-loss.md
   MembersNotReady:
     StoragePool: Ready=False|Unknown, Reconciling=True
@@ -266,6 +266,22 @@ reasons:
     StoragePool: Ready=False, Reconciling=True
     action: Wait.
     see: quorum-loss.md#wait-for-the-pool
+  EntryNeedsDecision:
+    StoragePool: PoisonEntry=True
+    action: Upgrade the pool or give it more memory. Otherwise reject the entry with the command in the message.
+    see: failures.md#poison-entries
+  RejectingEntry:
+    StoragePool: PoisonEntry=True
+    action: Wait. If the reason persists, check the operator's log.
+    see: failures.md#poison-entries
+  RebuildingReplicas:
+    StoragePool: PoisonEntry=True
+    action: Wait.
+    see: failures.md#poison-entries
+  EntryBlocked:
+    StoragePool: PoisonEntry=True
+    action: Remove the obstacle that the message reports, such as a member that does not respond.
+    see: failures.md#poison-entries
   IdentityMismatch:
     StoragePool: Ready=False, Stalled=True
     action: Reattach the volumes that belong to this pool. Delete the other volumes only if you do not need their data.

@@ -6,6 +6,7 @@ import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.kubernetes.StatusCheck;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.view.CheckedPool;
+import dev.tepui.cli.view.PoisonEntryScreen;
 import dev.tepui.cli.view.Progress;
 import dev.tepui.cli.view.QuorumLossScreen;
 import dev.tepui.crd.v1alpha1.PoolQuorumLoss;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description = {
-            "Assesses a quorum loss, and forces a recovery after your confirmation.",
+            "Assesses a quorum loss or a poison entry, and recovers from it after your confirmation.",
             "A forced recovery can lose acknowledged writes. See docs/quorum-loss.md."
         })
 final class RecoverCommand extends ClusterCommand {
@@ -33,13 +34,13 @@ final class RecoverCommand extends ClusterCommand {
     @Parameters(arity = "0..1", paramLabel = POOL, description = POOL_HELP)
     private String name;
 
-    @Option(names = "--dry-run", description = "Only shows the loss, and exits with code 3 if there is one.")
+    @Option(names = "--dry-run", description = "Only shows the problem, and exits with code 3 if there is one.")
     private boolean dryRun;
 
     @Option(
             names = "--confirm",
             paramLabel = "TOKEN",
-            description = "Confirms the loss that has this token, without a prompt. --dry-run shows the token.")
+            description = "Confirms the recovery that has this token, without a prompt. --dry-run shows the token.")
     private String token;
 
     @Option(names = STOPPED_FLAG, description = "Confirms that the unreachable members are stopped, without a prompt.")
@@ -52,6 +53,10 @@ final class RecoverCommand extends ClusterCommand {
     int run(Cluster cluster, Terminal terminal) throws IOException {
         StoragePool pool = reconciled(cluster, terminal, cluster.pool(name));
         PoolQuorumLoss loss = pool.getStatus() == null ? null : pool.getStatus().getQuorumLoss();
+        // A rejection needs all members, so a quorum loss comes first.
+        if (loss == null && !PoisonEntryScreen.entries(pool).isEmpty()) {
+            return rejectEntries(cluster, terminal, pool);
+        }
         if (loss == null) {
             terminal.result(pool, QuorumLossScreen.withoutLoss(pool));
             return QuorumLossScreen.isReady(pool) ? ExitCode.OK : ExitCode.UNHEALTHY;
@@ -73,6 +78,38 @@ final class RecoverCommand extends ClusterCommand {
         } else {
             awaitRecovery(cluster, terminal, pool);
         }
+        return ExitCode.OK;
+    }
+
+    private int rejectEntries(Cluster cluster, Terminal terminal, StoragePool pool) throws IOException {
+        String assessment = PoisonEntryScreen.of(pool, cluster.server());
+        if (dryRun) {
+            terminal.result(pool, assessment);
+            return ExitCode.UNHEALTHY;
+        }
+        terminal.note(assessment);
+        List<String> tokens = PoisonEntryScreen.rejectableTokens(pool);
+        if (tokens.isEmpty()) {
+            throw new CommandException("No entry can be rejected now. See docs/failures.md#poison-entries.");
+        }
+        String shown = String.join(",", tokens);
+        if (token == null) {
+            terminal.confirm("Confirm the rejection on all replicas?", Names.of(pool), "--confirm TOKEN");
+        } else if (!token.equals(shown)) {
+            throw new CommandException(
+                    "The token does not match the current entries, so nothing was changed. Assess them again.");
+        }
+        cluster.annotate(pool, Names.REJECT_ENTRIES, shown);
+        if (wait.isSkipped()) {
+            terminal.result(pool, "Confirmed the rejection. Follow it with: kubectl tepui status");
+            return ExitCode.OK;
+        }
+        StoragePool after = wait.follow(cluster, terminal, pool, state -> Progress.ofRejection(state, tokens));
+        Progress end = Progress.ofRejection(after, tokens);
+        if (end.state() != Progress.State.DONE) {
+            throw new CommandException(end.sentence());
+        }
+        terminal.result(after, PoisonEntryScreen.AFTERWARDS);
         return ExitCode.OK;
     }
 

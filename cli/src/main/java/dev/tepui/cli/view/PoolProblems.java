@@ -33,6 +33,7 @@ final class PoolProblems {
                     ConditionType.STALLED,
                     ConditionType.PAUSED,
                     ConditionType.QUORUM_LOST,
+                    ConditionType.POISON_ENTRY,
                     ConditionType.STORAGE_LOW,
                     ConditionType.STORAGE_UNRESPONSIVE,
                     ConditionType.CREDENTIALS_INVALID,

@@ -1,6 +1,7 @@
 package dev.tepui.cli.view;
 
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.PAUSED;
+import static dev.tepui.crd.v1alpha1.condition.ConditionType.POISON_ENTRY;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.QUORUM_LOST;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.READY;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.RECONCILING;
@@ -8,6 +9,7 @@ import static dev.tepui.crd.v1alpha1.condition.ConditionType.RESTORED_IN_PLACE;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.STALLED;
 
 import dev.tepui.crd.v1alpha1.Backup;
+import dev.tepui.crd.v1alpha1.PoolPoisonEntry;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -15,6 +17,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -152,6 +155,26 @@ public record Progress(State state, Integer percent, String message) {
                 conditions.hasReason(QUORUM_LOST, ConditionReason.CONFIRMATION_REQUIRED)
                         ? WAITING_FOR_OPERATOR
                         : conditions.message(conditions.isTrue(QUORUM_LOST) ? QUORUM_LOST : READY));
+    }
+
+    /** @param tokens those of the poison entries whose rejection the user has confirmed */
+    public static Progress ofRejection(StoragePool pool, List<String> tokens) {
+        Conditions conditions = new Conditions(pool.getStatus().getConditions());
+        List<PoolPoisonEntry> entries = PoisonEntryScreen.entries(pool);
+        if (entries.stream().anyMatch(entry -> tokens.contains(entry.token()))) {
+            return running(
+                    null,
+                    conditions.hasReason(POISON_ENTRY, ConditionReason.ENTRY_NEEDS_DECISION)
+                            ? WAITING_FOR_OPERATOR
+                            : conditions.message(POISON_ENTRY));
+        }
+        if (!entries.isEmpty()) {
+            return new Progress(State.FAILED, null, "Another entry has stopped a group. Run the command again.");
+        }
+        // An entry also leaves the status while the members that report it are unreachable.
+        return conditions.isTrue(READY)
+                ? new Progress(State.DONE, ALL, conditions.message(READY))
+                : running(null, conditions.message(READY));
     }
 
     private static Progress running(Integer percent, String message) {

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,38 @@ class PluginTest {
     void shouldConfirmTheLossThatItHasShown(String typed, String arguments) {
         assertThat(run(typed, arguments).code()).isZero();
         assertThat(kubernetes.writes()).containsExactly(CONFIRMED);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''      | status                         | 3 | conditions.md#entryneedsdecision
+            default | recover --dry-run              | 3 | Token of this rejection: t2
+            yes     | recover                        | 1 | UpdateItem
+            default | recover --confirm t1           | 1 | does not match
+            default | recover --no-wait              | 0 | rebuilt from default-c-0
+            ''      | recover --no-wait --confirm t2 | 0 | Confirmed the rejection
+            """)
+    void shouldRejectAPoisonEntryOnlyAfterAConfirmation(String typed, String arguments, int code, String text)
+            throws IOException {
+        kubernetes.put("storagepools/default", Golden.text("in-pool-with-poison-entries.yaml"));
+        String rejection = "{\"metadata\":{\"annotations\":{\"tepui.dev/reject-entries\":\"t2\"}}}";
+
+        Result result = run(typed, arguments);
+
+        assertThat(result.out() + result.err()).contains("4711", text);
+        assertThat(result.code()).isEqualTo(code);
+        assertThat(kubernetes.writes()).isEqualTo(code == 0 ? List.of(rejection) : List.of());
+    }
+
+    @Test
+    void shouldNotOfferABlockedRejection() throws IOException {
+        kubernetes
+                .put("storagepools/default", Golden.text("in-pool-with-poison-entries.yaml"))
+                .withObject("/status/poisonEntries/0")
+                .put("obstacle", "A member does not respond.");
+
+        assertThat(run("default", "recover").err()).contains("A member does not respond.", "#poison-entries");
+        assertThat(kubernetes.writes()).isEmpty();
     }
 
     @Test

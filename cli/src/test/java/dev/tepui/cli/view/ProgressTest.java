@@ -82,4 +82,14 @@ class ProgressTest {
 
         assertThat(Progress.ofRecovery(changed, lost).state()).isEqualTo(State.REJECTED);
     }
+
+    @Test
+    void shouldFinishARejectionOnlyWhenThePoolIsReady() {
+        StoragePool stopped = Golden.read("in-pool-with-poison-entries.yaml", StoragePool.class);
+
+        assertThat(Progress.ofRejection(stopped, List.of("t2")).state()).isEqualTo(State.RUNNING);
+        assertThat(Progress.ofRejection(stopped, List.of("earlier")).state()).isEqualTo(State.FAILED);
+        assertThat(Progress.ofRejection(lost, List.of("t2")).state()).isEqualTo(State.RUNNING);
+        assertThat(Progress.ofRejection(serving, List.of("t2")).state()).isEqualTo(State.DONE);
+    }
 }

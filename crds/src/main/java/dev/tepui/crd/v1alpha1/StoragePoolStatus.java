@@ -80,6 +80,10 @@ public final class StoragePoolStatus {
             + " replication groups have quorum.")
     private PoolQuorumLoss quorumLoss;
 
+    @JsonPropertyDescription(
+            "The log entries at which members have stopped a replication group. Absent if no member" + " reports one.")
+    private List<PoolPoisonEntry> poisonEntries;
+
     @JsonPropertyDescription("The number of forced recoveries. Members with data from an earlier epoch are fenced."
             + " Absent before the first forced recovery.")
     private Long recoveryEpoch;
@@ -145,6 +149,14 @@ public final class StoragePoolStatus {
 
     public void setQuorumLoss(PoolQuorumLoss quorumLoss) {
         this.quorumLoss = quorumLoss;
+    }
+
+    public List<PoolPoisonEntry> getPoisonEntries() {
+        return poisonEntries;
+    }
+
+    public void setPoisonEntries(List<PoolPoisonEntry> poisonEntries) {
+        this.poisonEntries = poisonEntries;
     }
 
     public Long getRecoveryEpoch() {

@@ -18,6 +18,7 @@ import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.plan.BootstrapCorrection;
 import dev.tepui.operator.plan.BootstrapPlan;
 import dev.tepui.operator.plan.DesiredCells;
+import dev.tepui.operator.plan.PoisonEntry;
 import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.plan.StalledPod;
 import dev.tepui.operator.plan.VolumeSizePlan;
@@ -112,6 +113,9 @@ public final class PoolApplier {
         plan.recovery()
                 .plan()
                 .ifPresent(confirmed -> recover(confirmed, plan.recovery().recipients(), observed));
+        plan.poisonEntries().stream()
+                .filter(PoisonEntry::shouldBeRejected)
+                .forEach(entry -> reject(entry, observed.access().orElseThrow()));
         Optional<LostVolume> rebuilt = plan.repair().rebuild().filter(lost -> rebuild(lost, context.getClient()));
         Optional<String> expansionRejected = expand(plan.volumes(), context);
         if (plan.formation() instanceof BootstrapPlan.Restart restart) {
@@ -313,6 +317,15 @@ public final class PoolApplier {
                 return;
             }
         }
+    }
+
+    /** The next reconciliation retries a failed call. The members report what prevents it. */
+    private void reject(PoisonEntry entry, PoolAccess access) {
+        String token = entry.status().token();
+        NodeResponse<Void> response = nodes.rejectEntry(access, entry.host(), token);
+        LOG.warnf(
+                "requested the rejection of a poison entry member=%s token=%s result=%s",
+                entry.host(), token, response.describe());
     }
 
     /** Bootstraps the pool. All members must agree; otherwise the next reconcile retries the call. */

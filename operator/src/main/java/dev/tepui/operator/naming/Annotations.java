@@ -30,6 +30,9 @@ public final class Annotations {
     /** On a StoragePool: the token of the quorum loss for which an administrator confirms a forced recovery. */
     public static final String FORCE_RECOVERY = "tepui.dev/force-recovery";
 
+    /** On a StoragePool: the comma-separated tokens of the poison entries that an administrator rejects. */
+    public static final String REJECT_ENTRIES = "tepui.dev/reject-entries";
+
     /** On a Table: its deletion does not wait until other regions have received its writes. */
     public static final String DISCARD_UNREPLICATED_WRITES = "tepui.dev/discard-unreplicated-writes";
 
@@ -132,6 +135,13 @@ public final class Annotations {
     public static String forceRecovery(HasMetadata resource) {
         Map<String, String> annotations = resource.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get(FORCE_RECOVERY);
+    }
+
+    /** The tokens in {@link #REJECT_ENTRIES}. */
+    public static List<String> rejectedEntries(HasMetadata resource) {
+        Map<String, String> annotations = resource.getMetadata().getAnnotations();
+        String tokens = annotations == null ? null : annotations.get(REJECT_ENTRIES);
+        return tokens == null ? List.of() : List.of(tokens.strip().split("[,\\s]+"));
     }
 
     /** Whether the deletion policy keeps the underlying object when the resource is deleted. */

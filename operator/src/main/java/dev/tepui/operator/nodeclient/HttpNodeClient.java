@@ -102,6 +102,14 @@ public final class HttpNodeClient implements NodeClient {
     }
 
     @Override
+    public NodeResponse<Void> rejectEntry(PoolAccess pool, String host, String token) {
+        HttpRequest request = request(pool, host, "/v1/poison-entries/reject")
+                .POST(json(new Bodies.EntryRejection(token)))
+                .build();
+        return send(pool, request, host, HttpNodeClient::ignoreBody).join();
+    }
+
+    @Override
     public NodeResponse<TableState> table(PoolAccess pool, String name) {
         return firstResponse(
                 pool,

@@ -31,6 +31,9 @@ public interface NodeClient {
      */
     NodeResponse<Void> recover(PoolAccess pool, String host, RecoveryPlan plan);
 
+    /** Rejects a poison entry on all replicas, through a member that reports it. Returns Conflict if it cannot. */
+    NodeResponse<Void> rejectEntry(PoolAccess pool, String host, String token);
+
     /** Reads one table of the catalogue from the first member that responds. */
     NodeResponse<TableState> table(PoolAccess pool, String name);
 

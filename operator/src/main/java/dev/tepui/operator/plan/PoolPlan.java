@@ -41,6 +41,7 @@ import java.util.function.Function;
  * @param volumes the target size of the volumes
  * @param repair the plan for lost volumes
  * @param recovery the plan for quorum loss
+ * @param poisonEntries the log entries that have stopped groups
  * @param scaling the number of members to run, and the member list to send to the pool
  * @param cells a new, load-based number of cells for the spec; empty if it is unchanged
  */
@@ -59,6 +60,7 @@ public record PoolPlan(
         VolumeSizePlan volumes,
         VolumeRepairPlan repair,
         ForcedRecovery recovery,
+        List<PoisonEntry> poisonEntries,
         CellScalingPlan scaling,
         Optional<DesiredCells> cells) {
     private static final PoolQuotas NO_QUOTAS = new PoolQuotas(null, null);
@@ -98,6 +100,7 @@ public record PoolPlan(
                 volumes,
                 VolumeRepairPlan.decide(observed, formation, now, lostVolumeAfter),
                 ForcedRecovery.decide(observed, formation),
+                PoisonEntry.find(observed),
                 scaling,
                 settled ? cells(observed, volumes) : Optional.empty());
     }

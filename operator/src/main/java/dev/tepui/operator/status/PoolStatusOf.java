@@ -65,6 +65,7 @@ public final class PoolStatusOf {
                 .loss()
                 .map(loss -> QuorumLossStatusOf.compute(observed, loss))
                 .orElse(null));
+        status.setPoisonEntries(PoisonEntryStatusOf.compute(plan.poisonEntries()));
         status.setRecoveryEpoch(
                 plan.recovery().epoch() == 0 ? null : plan.recovery().epoch());
         status.setStorage(storage(plan.volumes()));
@@ -216,6 +217,7 @@ public final class PoolStatusOf {
             facts.add(Fact.isTrue(ConditionType.RECONCILING, ready.reason(), ready.message()));
         }
         QuorumLossStatusOf.fact(observed, plan.recovery()).ifPresent(facts::add);
+        PoisonEntryStatusOf.fact(observed.pool(), plan.poisonEntries()).ifPresent(facts::add);
         StorageLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
         DiskFaultFact.of(observed).ifPresent(facts::add);
         ObjectStoreFact.of(observed).ifPresent(facts::add);

@@ -78,6 +78,11 @@ public final class FakeNodeClient implements NodeClient {
     }
 
     @Override
+    public NodeResponse<Void> rejectEntry(PoolAccess pool, String host, String token) {
+        return fails("rejectEntry " + host) ? new NodeResponse.Unreachable<>(host) : new NodeResponse.Ok<>(null);
+    }
+
+    @Override
     public NodeResponse<TableState> table(PoolAccess pool, String name) {
         if (fails("table " + name)) {
             return new NodeResponse.Unreachable<>("nobody");

@@ -103,6 +103,14 @@ class HttpNodeClientTest {
     }
 
     @Test
+    void shouldRejectAPoisonEntryThroughAMember() {
+        member.respondWith("");
+
+        assertThat(client.rejectEntry(pool(HOST), HOST, "t")).isInstanceOf(NodeResponse.Ok.class);
+        assertThat(member.requests()).containsExactly("POST /v1/poison-entries/reject Bearer secret {\"token\":\"t\"}");
+    }
+
+    @Test
     void shouldDeclareATable() throws IOException {
         member.respondWith(golden("table-state.json"));
         ObjectNode put = (ObjectNode) JSON.readTree(golden("put-table.json"));

@@ -143,6 +143,14 @@ public enum ConditionReason {
     RECOVERY_IMPOSSIBLE("RecoveryImpossible"),
     /** The members are carrying out a forced recovery. */
     FORCED_RECOVERY("ForcedRecovery"),
+    /** No member has applied a poison entry, and an administrator can reject it. */
+    ENTRY_NEEDS_DECISION("EntryNeedsDecision"),
+    /** The rejection of a poison entry has been confirmed, and the members have not finished it yet. */
+    REJECTING_ENTRY("RejectingEntry"),
+    /** A member has applied a poison entry, and the stopped replicas are being rebuilt from it. */
+    REBUILDING_REPLICAS("RebuildingReplicas"),
+    /** The members can currently neither reject a poison entry nor rebuild the stopped replicas. */
+    ENTRY_BLOCKED("EntryBlocked"),
     /** The members report a different pool ID than the one that the pool was bootstrapped with. */
     IDENTITY_MISMATCH("IdentityMismatch"),
     /**

@@ -15,6 +15,8 @@ public enum ConditionType {
     PAUSED("Paused"),
     /** True while replication groups cannot elect a leader with the members that respond; absent otherwise. */
     QUORUM_LOST("QuorumLost"),
+    /** True while members have stopped a replication group at a log entry that fails to apply; absent otherwise. */
+    POISON_ENTRY("PoisonEntry"),
     /** True while the volume of a member is almost full; absent otherwise. */
     STORAGE_LOW("StorageLow"),
     /** True while a member reports that its disk is stalled or slow; absent otherwise. */
