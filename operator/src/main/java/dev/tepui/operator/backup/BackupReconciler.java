@@ -7,6 +7,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.apply.BackupApplier;
+import dev.tepui.operator.apply.ScheduledBackups;
 import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
@@ -69,6 +70,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
     private final BackupObserver observer;
     private final BackupApplier applier;
     private final StatusApplier statusApplier;
+    private final ScheduledBackups scheduled = new ScheduledBackups();
     private final BackupSettings settings;
     private final Clock clock;
 
@@ -96,6 +98,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
         if (observer.isManagedByAnotherOperator(backup)) {
             return UpdateControl.<Backup>noUpdate().rescheduleAfter(settings.refresh());
         }
+        scheduled.save(backup, context.getClient());
         if (Annotations.isPaused(backup)) {
             statusApplier.write(backup, BackupStatusOf.paused(backup, clock.instant()), context);
             return UpdateControl.noUpdate();
@@ -116,7 +119,12 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
         if (observer.isManagedByAnotherOperator(backup)) {
             return wait(settings.refresh());
         }
-        return switch (BackupDeletion.of(observer.observe(backup, context))) {
+        ObservedBackup observed = observer.observe(backup, context);
+        BackupDeletion deletion = BackupDeletion.of(observed);
+        boolean backupRemains =
+                observed.cascading() || observed.pool().isEmpty() || deletion instanceof BackupDeletion.Retain;
+        scheduled.release(backup, backupRemains, context.getClient());
+        return switch (deletion) {
             case BackupDeletion.Gone gone -> DeleteControl.defaultDelete();
             case BackupDeletion.Retain retain -> {
                 statusApplier.report(backup, new Notice(false, "Retained", retain.message()), context);

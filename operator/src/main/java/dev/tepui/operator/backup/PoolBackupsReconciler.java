@@ -4,7 +4,9 @@ import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.apply.ResourceCreator;
+import dev.tepui.operator.apply.ScheduledBackups;
 import dev.tepui.operator.desired.BackupResource;
+import dev.tepui.operator.desired.ScheduleMembership;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.BackupNames;
 import dev.tepui.operator.naming.Labels;
@@ -26,6 +28,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
@@ -90,9 +93,13 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
                 .filter(backup -> BackupObserver.poolOf(backup).equals(pool))
                 .toList();
         for (BackupState backup : UnclaimedBackups.among(backups, resources)) {
+            Optional<ScheduleMembership> membership = ScheduledBackups.find(pool, backup.id(), client);
             boolean created = BackupNames.ofResource(backup.name(), backup.id()).stream()
                     .map(name -> BackupResource.ofArn(pool, name, backup.arn(), backup.tableName(), backup.name()))
-                    .anyMatch(resource -> ResourceCreator.tryCreate(resource, client));
+                    .anyMatch(resource -> {
+                        membership.ifPresent(schedule -> schedule.applyTo(resource));
+                        return ResourceCreator.tryCreate(resource, client);
+                    });
             if (created) {
                 LOG.infof("created the resource of a backup namespace=%s backup=%s", pool.namespace(), backup.arn());
             } else {

@@ -76,6 +76,11 @@ public record PoolNames(String namespace, String name) {
         return name + "-node";
     }
 
+    /** ConfigMap that records the schedule of each scheduled backup. */
+    public String scheduledBackups() {
+        return name + "-scheduled-backups";
+    }
+
     public String adminSecret() {
         return name + "-admin";
     }

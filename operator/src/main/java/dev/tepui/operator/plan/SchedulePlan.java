@@ -11,6 +11,7 @@ import dev.tepui.operator.observe.ObservedSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -133,9 +134,11 @@ public record SchedulePlan(
                 .toList();
     }
 
+    /** A resource that was recreated is younger than its backup. */
     private static boolean isOlder(Backup backup, Duration age, Instant now) {
-        return Instant.parse(backup.getMetadata().getCreationTimestamp())
-                .plus(age)
-                .isBefore(now);
+        String created = Objects.requireNonNullElse(
+                backup.getStatus().getBackupCreationDateTime(),
+                backup.getMetadata().getCreationTimestamp());
+        return Instant.parse(created).plus(age).isBefore(now);
     }
 }
