@@ -3115,6 +3115,10 @@ spec:
               pool:
                 description: "The name of the StoragePool that holds the table."
                 type: "string"
+              poolID:
+                description: "The ID of the pool that last had the table. Another\
+                  \ pool does not create it empty."
+                type: "string"
               provisionedThroughput:
                 description: "The current provisioned capacity, including changes\
                   \ by autoscaling. Absent in on-demand mode."

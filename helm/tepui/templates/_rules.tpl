@@ -55,10 +55,10 @@
   resources: [customresourcedefinitions]
   resourceNames: [tables.tepui.dev, backups.tepui.dev, storagepools.tepui.dev]
   verbs: [get]
-# To check whether the node of a volume still exists.
+# To check whether the node of a volume still exists, and to find the retained volumes of a deleted namespace.
 - apiGroups: [""]
   resources: [persistentvolumes]
-  verbs: [get]
+  verbs: [get, list]
 # To check whether the pod and the ServiceAccount of a client's token still exist. Reviews are not stored.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]

@@ -289,6 +289,11 @@ reasons:
     StoragePool: Ready=False, Stalled=True
     action: Restore the volumes, or recover from the object store.
     see: total-loss.md#loss-of-all-volumes-in-a-running-cluster
+  EarlierDataFound:
+    StoragePool: Ready=False, Stalled=True
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
+    action: Apply the manifest of the earlier pool, or start empty as the message describes.
+    see: pools.md#data-of-an-earlier-pool
   NoZones:
     action: None.
   ObjectConflict:

@@ -215,7 +215,7 @@ public class Wiring {
             NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, OperatorSettings settings, Clock clock) {
         boolean zonesAreKnown = settings.defaultPool().zones().isPresent();
         ResourceRename renaming = new ResourceRename(settings.table().renaming(), clock);
-        return new TableObserver(nodes, tokens, claims, renaming, zonesAreKnown);
+        return new TableObserver(nodes, tokens, claims, renaming, zonesAreKnown, clock);
     }
 
     @Produces

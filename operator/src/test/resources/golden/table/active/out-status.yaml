@@ -20,6 +20,7 @@ creationDateTime: 2025-11-24T16:00:00Z
 itemCount: 3
 observedGeneration: 1
 pool: default
+poolID: pool-uid
 tableID: b5a3c9d2
 tableSizeBytes: 4096
 tableStatus: ACTIVE

@@ -55,6 +55,9 @@ public final class TableStatus {
     @JsonPropertyDescription("The name of the StoragePool that holds the table.")
     private String pool;
 
+    @JsonPropertyDescription("The ID of the pool that last had the table. Another pool does not create it empty.")
+    private String poolID;
+
     @JsonPropertyDescription(
             "The current provisioned capacity, including changes by autoscaling. Absent in on-demand mode.")
     private ProvisionedThroughputDescription provisionedThroughput;
@@ -223,6 +226,14 @@ public final class TableStatus {
 
     public void setPool(String pool) {
         this.pool = pool;
+    }
+
+    public String getPoolID() {
+        return poolID;
+    }
+
+    public void setPoolID(String poolID) {
+        this.poolID = poolID;
     }
 
     public ProvisionedThroughputDescription getProvisionedThroughput() {

@@ -160,7 +160,7 @@ class ChartTest {
                         "core pods get,create,patch,delete",
                         "core namespaces get",
                         "apiextensions.k8s.io customresourcedefinitions get",
-                        "core persistentvolumes get",
+                        "core persistentvolumes get,list",
                         "authentication.k8s.io tokenreviews create",
                         "core nodes list",
                         "core events create,patch",

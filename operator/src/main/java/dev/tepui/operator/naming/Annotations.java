@@ -33,6 +33,9 @@ public final class Annotations {
     /** On a StoragePool: the comma-separated tokens of the poison entries that an administrator rejects. */
     public static final String REJECT_ENTRIES = "tepui.dev/reject-entries";
 
+    /** On a new StoragePool: its members start although they do not mount all volumes of an earlier pool. */
+    public static final String IGNORE_EARLIER_VOLUMES = "tepui.dev/ignore-earlier-volumes";
+
     /** On a Table: its deletion does not wait until other regions have received its writes. */
     public static final String DISCARD_UNREPLICATED_WRITES = "tepui.dev/discard-unreplicated-writes";
 
@@ -87,6 +90,12 @@ public final class Annotations {
     public static boolean discardsLateChanges(HasMetadata resource) {
         Map<String, String> annotations = resource.getMetadata().getAnnotations();
         return annotations != null && Boolean.parseBoolean(annotations.get(DISCARD_LATE_CHANGES));
+    }
+
+    /** Whether {@link #IGNORE_EARLIER_VOLUMES} is true. */
+    public static boolean ignoresEarlierVolumes(HasMetadata resource) {
+        Map<String, String> annotations = resource.getMetadata().getAnnotations();
+        return annotations != null && Boolean.parseBoolean(annotations.get(IGNORE_EARLIER_VOLUMES));
     }
 
     /** Whether an SDK requested the deletion of the resource. */

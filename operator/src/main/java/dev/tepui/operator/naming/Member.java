@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One member of a pool: the storage node of one cell in one zone.
@@ -131,6 +132,14 @@ public record Member(String zone, int cell, String host) {
                 && pool.getStatus().getConditions().stream()
                         .anyMatch(condition ->
                                 ConditionType.OBJECT_STORE_REACHABLE.value().equals(condition.getType()));
+    }
+
+    /** The zones of a {@link #list}, in order. */
+    public static List<String> zonesIn(String list) {
+        return Stream.of(list.split(","))
+                .map(member -> member.split("/")[0])
+                .distinct()
+                .toList();
     }
 
     /** Formats members as the nodes do: {@code zone/host,…}. */

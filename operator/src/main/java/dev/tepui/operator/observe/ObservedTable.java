@@ -21,6 +21,7 @@ import java.util.Optional;
  *     yet or the deletion is cascading
  * @param conflicts other Table resources that claim the same table
  * @param cascading whether the Table is being deleted with its namespace or its CRD
+ * @param earlierData what an earlier pool has left; read only if the default pool is missing
  * @param clusterZones the cluster's zones that can host a pool, best first; read only if a default pool must be created
  * @param origin the source of a missing table's items, or of its restore in place; empty if the pool needs none
  * @param secretProblems why members do not receive a Secret that the Table references, by the name of the Secret
@@ -33,6 +34,7 @@ public record ObservedTable(
         Optional<NodeResponse<TableState>> inPool,
         ConflictingTables conflicts,
         boolean cascading,
+        EarlierData earlierData,
         List<String> clusterZones,
         Optional<RestoreOrigin> origin,
         Map<String, String> secretProblems) {
@@ -61,13 +63,33 @@ public record ObservedTable(
     /** Returns a copy with a different restore origin. */
     public ObservedTable with(Optional<RestoreOrigin> other) {
         return new ObservedTable(
-                table, poolNames, pool, access, inPool, conflicts, cascading, clusterZones, other, secretProblems);
+                table,
+                poolNames,
+                pool,
+                access,
+                inPool,
+                conflicts,
+                cascading,
+                earlierData,
+                clusterZones,
+                other,
+                secretProblems);
     }
 
     /** Returns a copy with the problems of its Secrets. */
     public ObservedTable withSecretProblems(Map<String, String> problems) {
         return new ObservedTable(
-                table, poolNames, pool, access, inPool, conflicts, cascading, clusterZones, origin, problems);
+                table,
+                poolNames,
+                pool,
+                access,
+                inPool,
+                conflicts,
+                cascading,
+                earlierData,
+                clusterZones,
+                origin,
+                problems);
     }
 
     public String tableName() {

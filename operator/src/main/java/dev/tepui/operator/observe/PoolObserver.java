@@ -2,6 +2,7 @@ package dev.tepui.operator.observe;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.TableState;
+import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Labels;
@@ -21,6 +22,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -171,6 +173,24 @@ public final class PoolObserver {
                     claim, responses.getOrDefault(host, new NodeResponse.Unreachable<>("the member was not polled"))));
         }
         return new ObservedBootstrap(pool, sets, claims, members);
+    }
+
+    /** The existing volumes of a pool whose first members are about to start in a zone; otherwise none. */
+    public List<DataVolume> observeEarlierVolumes(StoragePool pool, Context<StoragePool> context) {
+        if (Member.areBootstrapped(pool)) {
+            return List.of();
+        }
+        // The StatefulSets of an earlier pool remain until the garbage collector deletes them.
+        Set<String> started = context.getSecondaryResourcesAsStream(StatefulSet.class)
+                .filter(set -> set.hasOwnerReferenceFor(pool))
+                .map(set -> set.getMetadata().getLabels().get(Labels.ZONE))
+                .collect(Collectors.toSet());
+        return pool.getSpec().getZones().stream().map(PoolZone::name).allMatch(started::contains)
+                ? List.of()
+                : DataVolume.find(
+                        PoolNames.of(pool),
+                        Instant.parse(pool.getMetadata().getCreationTimestamp()),
+                        context.getClient());
     }
 
     /**

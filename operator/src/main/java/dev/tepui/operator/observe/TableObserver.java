@@ -14,6 +14,7 @@ import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class TableObserver {
     private final NamespaceClaims claims;
     private final ResourceRename renaming;
     private final boolean zonesAreKnown;
+    private final EarlierDataObserver earlierData;
 
     /**
      * @param zonesAreKnown whether the zones of default pools are configured, so that the cluster's zones need not be
@@ -35,12 +37,14 @@ public final class TableObserver {
             AdminTokens tokens,
             NamespaceClaims claims,
             ResourceRename renaming,
-            boolean zonesAreKnown) {
+            boolean zonesAreKnown,
+            Clock clock) {
         this.nodes = nodes;
         this.tokens = tokens;
         this.claims = claims;
         this.renaming = renaming;
         this.zonesAreKnown = zonesAreKnown;
+        this.earlierData = new EarlierDataObserver(clock);
     }
 
     /** Whether another operator manages the Table or GlobalTable. */
@@ -70,13 +74,17 @@ public final class TableObserver {
                 .map(found -> listed.<NodeResponse<TableState>>map(NodeResponse.Ok::new)
                         .orElseGet(() -> nodes.table(found, table.getSpec().getTableName())));
         boolean defaultPoolMissing = pool.isEmpty() && PoolNames.DEFAULT_POOL.equals(names.name());
-        List<String> zones = defaultPoolMissing && !zonesAreKnown
+        EarlierData earlier = defaultPoolMissing && !table.isMarkedForDeletion()
+                ? earlierData.observe(names, context.getPrimaryCache().list(names.namespace()), context.getClient())
+                : EarlierData.NONE;
+        List<String> zones = defaultPoolMissing && !earlier.exists() && !zonesAreKnown
                 ? ClusterZones.of(context.getClient().nodes().list().getItems())
                 : List.of();
         ConflictingTables namesakes = conflictingTables(table, inPool, context);
         Optional<RestoreOrigin> origin = inPool.flatMap(response -> RestoreOrigin.of(
                 table, response, new LiveSources(names.namespace(), context.getClient(), nodes, access.orElseThrow())));
-        return new ObservedTable(table, names, pool, access, inPool, namesakes, cascading, zones, origin, Map.of());
+        return new ObservedTable(
+                table, names, pool, access, inPool, namesakes, cascading, earlier, zones, origin, Map.of());
     }
 
     /** How to reach a pool's members; empty while it has no token. */
@@ -97,12 +105,13 @@ public final class TableObserver {
         return nodes.recovery(access, Optional.empty());
     }
 
-    /** Whether the pool holds a table back. Empty unless the table is missing from a pool with an object store. */
+    /** Whether the pool holds a table back. Empty unless the table is missing; NotFound without an object store. */
     public Optional<NodeResponse<RecoveryState>> recovery(ObservedTable observed) {
         return observed.inPool()
-                .filter(response -> response instanceof NodeResponse.NotFound<TableState>
-                        && observed.pool().orElseThrow().getSpec().getObjectStore() != null)
-                .map(missing -> nodes.recovery(observed.access().orElseThrow(), Optional.of(observed.tableName())));
+                .filter(NodeResponse.NotFound.class::isInstance)
+                .map(missing -> observed.pool().orElseThrow().getSpec().getObjectStore() == null
+                        ? new NodeResponse.NotFound<>()
+                        : nodes.recovery(observed.access().orElseThrow(), Optional.of(observed.tableName())));
     }
 
     /** Reads from the API server instead of a cache, because a table is restored only once. */

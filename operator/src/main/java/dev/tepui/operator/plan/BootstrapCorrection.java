@@ -8,10 +8,12 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.ObservedBootstrap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,8 @@ import java.util.stream.IntStream;
  *       member has volumes of an earlier pool, and then nothing is changed.
  *   <li>The operator waits for a member that does not respond, unless its PVC never had a volume and has no data
  *       source, or the PVC has been deleted. Otherwise it would wait forever for a member that cannot start.
+ *   <li>If the PVC of such a member is older than the StoragePool, it belongs to an earlier pool. It is kept, and only
+ *       the StatefulSet is recreated.
  * </ol>
  *
  * <p>Only the operator bootstraps a pool, so the members' reports stay true. Unbound PVCs of an earlier pool that would
@@ -71,18 +75,21 @@ public sealed interface BootstrapCorrection {
             }
             for (String name : claimsOf(set)) {
                 PersistentVolumeClaim claim = observed.claims().get(name);
-                if (claim != null) {
+                if (claim == null) {
+                    continue;
+                }
+                boolean responds = observed.members().get(name) instanceof NodeResponse.Ok<NodeStatus>;
+                if (responds || DataVolume.isEmpty(claim) || isTerminating(claim)) {
                     claims.add(claim);
-                    boolean responses = observed.members().get(name) instanceof NodeResponse.Ok<NodeStatus>;
-                    if (!responses && !isEmpty(claim) && !isTerminating(claim)) {
-                        silent.add(name);
-                    }
+                } else if (!isOlder(claim, observed.pool())) {
+                    silent.add(name);
                 }
             }
         }
         return silent.isEmpty()
                 ? new Remake(List.copyOf(claims), unsuitable)
-                : new Waiting("Members must be recreated to match the spec. The operator waits until you delete these"
+                : new Waiting("Members must be recreated to match the spec. To keep the data on their volumes, delete"
+                        + " their StatefulSets. Otherwise the operator waits until you delete these"
                         + " PersistentVolumeClaims, or until their members report that they are empty: "
                         + String.join(", ", silent) + ".");
     }
@@ -100,7 +107,7 @@ public sealed interface BootstrapCorrection {
                 .toList();
         String wanted = observed.pool().getSpec().getStorage().storageClassName();
         List<PersistentVolumeClaim> delete = left.stream()
-                .filter(claim -> !isTerminating(claim) && isEmpty(claim))
+                .filter(claim -> !isTerminating(claim) && DataVolume.isEmpty(claim))
                 .filter(claim ->
                         wanted != null && !wanted.equals(claim.getSpec().getStorageClassName()))
                 .toList();
@@ -126,18 +133,15 @@ public sealed interface BootstrapCorrection {
                         .isPresent();
     }
 
-    private static boolean isTerminating(HasMetadata object) {
-        return object.getMetadata().getDeletionTimestamp() != null;
+    private static boolean isOlder(PersistentVolumeClaim claim, StoragePool pool) {
+        String created = claim.getMetadata().getCreationTimestamp();
+        return created != null
+                && Instant.parse(created)
+                        .isBefore(Instant.parse(pool.getMetadata().getCreationTimestamp()));
     }
 
-    private static boolean isEmpty(PersistentVolumeClaim claim) {
-        String volume = claim.getSpec().getVolumeName();
-        boolean pending = claim.getStatus() == null
-                || claim.getStatus().getPhase() == null
-                || "Pending".equals(claim.getStatus().getPhase());
-        boolean filled =
-                claim.getSpec().getDataSource() != null || claim.getSpec().getDataSourceRef() != null;
-        return pending && !filled && (volume == null || volume.isEmpty());
+    private static boolean isTerminating(HasMetadata object) {
+        return object.getMetadata().getDeletionTimestamp() != null;
     }
 
     private static List<String> claimsOf(StatefulSet set) {

@@ -1,6 +1,7 @@
 package dev.tepui.operator.plan;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
@@ -10,6 +11,7 @@ import dev.tepui.operator.observe.ObservedPool;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -36,6 +38,7 @@ import java.util.stream.Collectors;
  *   <li>A minority of any cell that is bootstrapped under this resource's own UID and has no leader indicates an
  *       interrupted bootstrap, which is completed with the same ID. A minority with a different ID is the remainder of
  *       a pool that lost its majority, and must never be overwritten by a bootstrap.
+ *   <li>Data of a pool with other zones is not adopted, because that would make the wrong zones immutable.
  * </ol>
  */
 public sealed interface BootstrapPlan {
@@ -113,6 +116,16 @@ public sealed interface BootstrapPlan {
         SortedSet<String> ids = formedIds(observed);
         if (ids.size() > 1) {
             return mismatch(uid, ids);
+        }
+        Optional<List<String>> otherZones = observed.placement()
+                .map(placement -> Member.zonesIn(placement.members()))
+                .filter(zones -> !zones.equals(
+                        pool.getSpec().getZones().stream().map(PoolZone::name).toList()));
+        if (otherZones.isPresent()) {
+            return new Mismatch(
+                    "The volumes hold the data of a pool with the zones " + String.join(", ", otherZones.get())
+                            + ". Set spec.zones to these zones, in this order,"
+                            + " and delete the StatefulSets of other zones.");
         }
         if (ids.size() == 1 && (ids.first().equals(uid) ? isComplete(observed) : established(observed))) {
             return new Formed(ids.first());

@@ -17,16 +17,13 @@ public sealed interface PoolDeletion {
     /** The deletion is blocked. The message gives the reason and the remedy. */
     record Blocked(String message) implements PoolDeletion {}
 
-    /** The maximum number of names that a message lists. The rest are only counted. */
-    int NAMES_MAX = 5;
-
     static PoolDeletion decide(ObservedPoolDeletion observed) {
         if (observed.cascading()) {
             // Nothing can keep the pods, and the deletion of a namespace or CRD leaves at most the volumes.
             return new Go();
         }
         if (!observed.tableResources().isEmpty()) {
-            return new Blocked("Tables use this pool: " + names(observed.tableResources())
+            return new Blocked("Tables use this pool: " + NameList.of(observed.tableResources())
                     + ". The pool is deleted as soon as they have been deleted.");
         }
         if (Annotations.retains(observed.pool().getMetadata().getAnnotations())) {
@@ -54,13 +51,8 @@ public sealed interface PoolDeletion {
             return new Go();
         }
         return new Blocked("The pool holds tables without a Table resource: "
-                + names(tables.stream().map(TableState::name).sorted().toList())
+                + NameList.of(tables.stream().map(TableState::name).sorted().toList())
                 + ". Apply their manifests and delete the resources, or annotate the pool with"
                 + " tepui.dev/deletion-policy: retain to stop it and keep its volumes.");
-    }
-
-    private static String names(List<String> names) {
-        String listed = String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())));
-        return names.size() <= NAMES_MAX ? listed : listed + " and " + (names.size() - NAMES_MAX) + " more";
     }
 }

@@ -8,7 +8,9 @@ import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.RestoreSource;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.v1alpha1.TableReplica;
 import dev.tepui.crd.v1alpha1.TableSpec;
+import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.RecoverySettings;
@@ -16,10 +18,11 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides where the items of a missing table come from if a predecessor of its pool may have had the table.
+ * Decides where the items of a missing table come from if the table may have existed before.
  *
  * @param observed its pool exists
  * @param spec with the regions that a GlobalTable adds
@@ -35,8 +38,8 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
     public Optional<RestoreOrigin> origin(NodeResponse<RecoveryState> response) {
         return switch (response) {
             case NodeResponse.Ok<RecoveryState>(RecoveryState state) -> origin(state);
-            // Members of earlier releases hold nothing back.
-            case NodeResponse.NotFound<RecoveryState> unknownRoute -> observed.origin();
+            // Pools without an object store and members of earlier releases hold nothing back.
+            case NodeResponse.NotFound<RecoveryState> none -> originByStatus();
             default ->
                 waiting(
                         ConditionReason.POOL_UNREACHABLE,
@@ -49,7 +52,7 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
                 .filter(table -> table.name().equals(spec.getTableName()))
                 .findFirst();
         if (state.searched() && held.isEmpty()) {
-            return observed.origin();
+            return originByStatus();
         }
         RecoveryPolicy policy = RecoverySettings.policy(observed.table(), pool());
         if (policy == RecoveryPolicy.Skip) {
@@ -69,7 +72,7 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
         if (isRequestedBySdk()) {
             return observed.origin();
         }
-        if (isGlobal(held)) {
+        if (hasPeerIn(held.regions())) {
             return held(
                     held.peer() == null
                             ? "It is a global table, and is filled as soon as one of the regions "
@@ -93,6 +96,41 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
                         + ", set spec.objectStore.recovery.policy of the StoragePool to Restore, or"
                         + " annotate this Table with "
                         + RecoverySettings.ANNOTATION + "=Restore. " + CHOOSE);
+    }
+
+    /** The pool knows of no earlier table, but the Table's own status may. */
+    private Optional<RestoreOrigin> originByStatus() {
+        return !mayHaveLostItems()
+                        || hasReplicaInPeer()
+                        || RecoverySettings.policy(observed.table(), pool()) == RecoveryPolicy.Skip
+                ? observed.origin()
+                : waiting(
+                        ConditionReason.HELD_FOR_RECOVERY,
+                        "This table existed before, and the pool no longer has it, so it is not created empty. Check"
+                                + " that the StoragePool has the earlier volumes or object store. " + CHOOSE);
+    }
+
+    /**
+     * The item count lags, so a table of another pool may always have had items. Within one pool, a table with a source
+     * disappears when its restore fails, and the restore is retried.
+     */
+    private boolean mayHaveLostItems() {
+        TableStatus status = observed.table().getStatus();
+        if (status == null) {
+            return false;
+        }
+        boolean wasInAnotherPool = status.getPoolID() != null
+                && !status.getPoolID().equals(pool().getStatus().getPoolID());
+        boolean hadItems = status.getItemCount() != null && status.getItemCount() > 0;
+        return wasInAnotherPool || hadItems && observed.origin().isEmpty();
+    }
+
+    /** Such a table serves only after the other regions have sent their items. */
+    private boolean hasReplicaInPeer() {
+        return spec.getTableReplicas() != null
+                && hasPeerIn(spec.getTableReplicas().stream()
+                        .map(TableReplica::regionName)
+                        .toList());
     }
 
     /** Why a pool that has not taken over its predecessors' backups holds tables back. */
@@ -149,10 +187,9 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
         return Optional.of(new RestoreOrigin.Unknown(reason, message));
     }
 
-    /** Whether a peer of the pool may have newer items than the archive. */
-    private boolean isGlobal(HeldTable held) {
+    /** Whether a peer of the pool is in one of these regions, and so may have the newest items. */
+    private boolean hasPeerIn(List<String> regions) {
         return PoolPeer.areWanted(pool())
-                && PoolPeer.others(pool()).stream()
-                        .anyMatch(other -> held.regions().contains(other.region()));
+                && PoolPeer.others(pool()).stream().anyMatch(other -> regions.contains(other.region()));
     }
 }

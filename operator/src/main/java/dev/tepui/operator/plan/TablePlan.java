@@ -87,6 +87,9 @@ public sealed interface TablePlan {
             return new Wait(
                     ConditionReason.POOL_NOT_FOUND, "There is no StoragePool " + names.name() + " in this namespace.");
         }
+        if (observed.earlierData().exists()) {
+            return new Wait(ConditionReason.EARLIER_DATA_FOUND, PoolHold.ofDefaultPool(observed.earlierData()));
+        }
         Instant created = Instant.parse(observed.table().getMetadata().getCreationTimestamp());
         if (created.isAfter(defaultPools.tablesUntil())) {
             return new Wait(

@@ -28,6 +28,7 @@ import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.BootstrapCorrection;
 import dev.tepui.operator.plan.DesiredCells;
 import dev.tepui.operator.plan.PoolDeletion;
+import dev.tepui.operator.plan.PoolHold;
 import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.PoolOutcome;
@@ -171,6 +172,11 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         if (correction.isPresent()) {
             statusApplier.write(pool, PoolStatusOf.corrected(pool, correction.get(), clock.instant()), context);
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
+        }
+        Optional<String> hold = PoolHold.of(pool, observer.observeEarlierVolumes(pool, context));
+        if (hold.isPresent()) {
+            boolean outdated = statusApplier.write(pool, PoolStatusOf.held(pool, hold.get(), clock.instant()), context);
+            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(outdated ? AT_ONCE : settings.refresh());
         }
         ObservedPool observed = observer.observe(pool, context);
         DesiredTls tls = certificates.apply(observed, context);

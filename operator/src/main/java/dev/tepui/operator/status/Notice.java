@@ -52,6 +52,7 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.ENTRY_BLOCKED,
                     ConditionReason.IDENTITY_MISMATCH,
                     ConditionReason.DATA_LOST,
+                    ConditionReason.EARLIER_DATA_FOUND,
                     ConditionReason.ENCRYPTION_KEY_MISSING,
                     ConditionReason.PREDECESSOR_ACTIVE,
                     ConditionReason.HELD_FOR_RECOVERY,

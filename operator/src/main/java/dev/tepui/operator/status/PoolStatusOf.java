@@ -96,12 +96,20 @@ public final class PoolStatusOf {
 
     /** The status of a pool whose members are recreated before it is bootstrapped. */
     public static StoragePoolStatus corrected(StoragePool pool, String message, Instant now) {
+        return notStarted(pool, Fact.isTrue(ConditionType.RECONCILING, ConditionReason.STARTING, message), now);
+    }
+
+    /** The status of a new pool that would start without the data of an earlier pool. */
+    public static StoragePoolStatus held(StoragePool pool, String message, Instant now) {
+        return notStarted(pool, Fact.isTrue(ConditionType.STALLED, ConditionReason.EARLIER_DATA_FOUND, message), now);
+    }
+
+    private static StoragePoolStatus notStarted(StoragePool pool, Fact cause, Instant now) {
         StoragePoolStatus status = copy(pool);
         Long generation = pool.getMetadata().getGeneration();
         status.setObservedGeneration(generation);
-        List<Fact> facts = List.of(
-                Fact.isFalse(ConditionType.READY, ConditionReason.STARTING, message),
-                Fact.isTrue(ConditionType.RECONCILING, ConditionReason.STARTING, message));
+        status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(pool));
+        List<Fact> facts = List.of(Fact.isFalse(ConditionType.READY, cause.reason(), cause.message()), cause);
         status.setConditions(Conditions.merge(conditionsBefore(pool), facts, generation, now));
         return status;
     }

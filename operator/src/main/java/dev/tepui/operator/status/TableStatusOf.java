@@ -363,6 +363,7 @@ public final class TableStatusOf {
         status.setContinuousBackups(RecoveryStatusOf.continuousBackups(observed.table(), state));
         status.setRestoredFrom(RestoreStatusOf.restoredFrom(observed.table(), state));
         status.setTableID(state.id());
+        status.setPoolID(observed.pool().orElseThrow().getStatus().getPoolID());
         status.setItemCount(state.itemCount());
         status.setTableSizeBytes(state.sizeBytes());
         status.setLatestStreamARN(state.latestStreamArn());

@@ -18,6 +18,8 @@ import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.ConflictingTables;
+import dev.tepui.operator.observe.DataVolume;
+import dev.tepui.operator.observe.EarlierData;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.ResourceRename;
 import dev.tepui.operator.observe.RestoreOrigin;
@@ -46,8 +48,8 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <p>Inputs: {@code in-table}, {@code in-pool}, the table in the pool ({@code in-catalogue}), another existing resource
  * that owns it ({@code in-owner}), another resource that claims it ({@code in-heir}), a terminating namespace
- * ({@code in-namespace}), the problems of its Secrets ({@code in-secrets}), and optionally a file with the pool's
- * rejection of the declaration.
+ * ({@code in-namespace}), the problems of its Secrets ({@code in-secrets}), the volumes and another Table of an earlier
+ * pool ({@code in-volumes}, {@code in-neighbour}), and optionally a file with the pool's rejection of the declaration.
  *
  * <p>Outputs: the definition, the declaration if it contains more ({@code declared}), the declared {@code sinks},
  * {@code autoscaling} and {@code migration}, a shorter {@code poll} interval, the plan or deletion plan, the status and
@@ -203,6 +205,13 @@ class TableGoldenTest {
                 inPool,
                 namesakes,
                 namespaceGoes,
+                EarlierData.of(
+                        TableObserver.poolOf(table),
+                        files.optionalInput("volumes", DataVolume[].class)
+                                .map(List::of)
+                                .orElse(List.of()),
+                        Stream.concat(Stream.of(table), files.optionalInput("neighbour", Table.class).stream())
+                                .toList()),
                 zones,
                 origin,
                 secretProblems);

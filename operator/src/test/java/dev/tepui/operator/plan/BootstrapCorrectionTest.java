@@ -67,6 +67,17 @@ class BootstrapCorrectionTest {
                         waiting -> assertThat(waiting.message()).endsWith("empty: data-default-c-0."));
     }
 
+    /** The pool was applied over retained volumes, with a mistake that keeps its members from starting. */
+    @Test
+    void shouldKeepTheClaimsOfAnEarlierPoolAndRecreateOnlyTheStatefulSets() {
+        claims("Bound");
+        claims.values().forEach(claim -> claim.getMetadata().setCreationTimestamp("2026-01-01T00:00:00Z"));
+        StoragePool corrected = pool("fast", "a", "b", "c");
+        corrected.getMetadata().setCreationTimestamp("2026-11-23T12:00:00Z");
+
+        assertThat(decide(corrected)).isEqualTo(new BootstrapCorrection.Remake(List.of(), sets()));
+    }
+
     /** The member cannot start, for example because its image does not exist. */
     @Test
     void shouldNotWaitForAMemberWhoseClaimWasDeleted() {

@@ -118,6 +118,23 @@ class BootstrapPlanTest {
     }
 
     @Test
+    void shouldAdoptEarlierDataOnlyWithItsZones() {
+        StoragePool pool = observed(false).pool();
+        pool.setSpec(new StoragePoolSpec());
+        Map<String, Object> status =
+                Map.of("formed", true, "poolId", "older", "placement", Map.of("version", 1, "members", "a/a0,a/a1"));
+        ObservedPool observed = asking(
+                pool, Map.of("a", new NodeResponse.Ok<>(new ObjectMapper().convertValue(status, NodeStatus.class))));
+
+        pool.getSpec()
+                .setZones(HOSTS.stream().map(zone -> new PoolZone(zone, null)).toList());
+        assertThat(BootstrapPlan.decide(observed)).isInstanceOf(BootstrapPlan.Mismatch.class);
+
+        pool.getSpec().setZones(List.of(new PoolZone("a", null)));
+        assertThat(BootstrapPlan.decide(observed)).isEqualTo(new BootstrapPlan.Formed("older"));
+    }
+
+    @Test
     void shouldNotBootstrapOverTheRemainderOfAnotherPool() {
         nodes.formed.put("a", "older");
 

@@ -11,6 +11,7 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.EarlierData;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -67,12 +68,7 @@ class TableHoldTest {
 
     @TestFactory
     Stream<DynamicTest> shouldChooseTheSourceOfAMissingTable() {
-        return CASES.lines().map(line -> {
-            String[] cells = Stream.of(line.split("\\|"))
-                    .map(cell -> cell.isBlank() ? null : cell.strip())
-                    .toArray(String[]::new);
-            return DynamicTest.dynamicTest(line, () -> check(cells[0], cells[1], cells[2], cells[3], cells[4]));
-        });
+        return CaseTable.tests(CASES, cells -> check(cells[0], cells[1], cells[2], cells[3], cells[4]));
     }
 
     private static void check(String state, String policy, String annotation, String spec, String result) {
@@ -83,6 +79,36 @@ class TableHoldTest {
 
         assertThat(describe(origin(table, policy, new NodeResponse.Ok<>(state(state)))))
                 .isEqualTo(result);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> shouldHoldATableThatOnlyItsStatusRemembers() {
+        return CaseTable.tests("""
+                poolID: old, itemCount: 0 |         |                                     | HeldForRecovery
+                poolID: old, itemCount: 9 | Restore |                                     | HeldForRecovery
+                poolID: old, itemCount: 9 |         | restoreFrom: {backupName: seed}     | HeldForRecovery
+                poolID: old, itemCount: 9 | Skip    | restoreFrom: {backupName: seed}     | spec
+                poolID: old, itemCount: 9 | Skip    |                                     | plain
+                poolID: old, itemCount: 9 |         | tableReplicas: [{regionName: west}] | plain
+                poolID: old, itemCount: 9 |         | tableReplicas: [{regionName: east}] | HeldForRecovery
+                poolID: own, itemCount: 9 |         |                                     | HeldForRecovery
+                poolID: own, itemCount: 9 |         | restoreFrom: {backupName: seed}     | spec
+                poolID: own, itemCount: 0 |         |                                     | plain
+                itemCount: 9              |         |                                     | HeldForRecovery
+                tableStatus: CREATING     |         |                                     | plain
+                """, cells -> checkStatus(cells[0], cells[1], cells[2], cells[3]));
+    }
+
+    private static void checkStatus(String status, String policy, String spec, String result) {
+        Table table = table(spec);
+        table.setStatus(YAML.unmarshal("--- {" + status + "}", TableStatus.class));
+
+        assertThat(describe(origin(table, policy, new NodeResponse.NotFound<>())))
+                .isEqualTo(result);
+        assertThat(describe(origin(table, policy, new NodeResponse.Ok<>(state("free")))))
+                .isEqualTo(result);
+        assertThat(describe(origin(table, "Restore", new NodeResponse.Ok<>(state("held")))))
+                .contains("latest");
     }
 
     @Test
@@ -148,6 +174,7 @@ class TableHoldTest {
                 Optional.empty(),
                 null,
                 false,
+                EarlierData.NONE,
                 List.of(),
                 ofSpec,
                 Map.of());
@@ -182,6 +209,7 @@ class TableHoldTest {
                   objectStore: {recovery: {policy: %s, lostPools: [old]}}
                   peers: [{region: west}]
                 status:
+                  poolID: own
                   conditions: [{type: Ready, status: "True", lastTransitionTime: "%s"}]
                 """.formatted(policyOrNull, READY_SINCE), StoragePool.class);
     }

@@ -12,6 +12,7 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.ConflictingTables;
+import dev.tepui.operator.observe.EarlierData;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import dev.tepui.operator.observe.TableObserver;
@@ -54,6 +55,7 @@ class RestoreStatusOfTest {
                 Optional.of(inPool),
                 ConflictingTables.of(table, List.of(), Optional.of("uid"), false),
                 false,
+                EarlierData.NONE,
                 List.of(),
                 RestoreOrigin.of(table, inPool, null),
                 Map.of());

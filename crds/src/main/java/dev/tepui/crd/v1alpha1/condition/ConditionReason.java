@@ -82,7 +82,7 @@ public enum ConditionReason {
     SEARCHING_FOR_PREDECESSOR("SearchingForPredecessor"),
     /** An earlier pool has written to the object store recently, and may still be serving. */
     PREDECESSOR_ACTIVE("PredecessorActive"),
-    /** A predecessor had the table, so it is not created empty; the message lists the choices. */
+    /** The table existed before, so it is not created empty; the message lists the choices. */
     HELD_FOR_RECOVERY("HeldForRecovery"),
     /** The configuration of another region's peer is incomplete; the message names what is missing. */
     PEER_INCOMPLETE("PeerIncomplete"),
@@ -151,12 +151,14 @@ public enum ConditionReason {
     REBUILDING_REPLICAS("RebuildingReplicas"),
     /** The members can currently neither reject a poison entry nor rebuild the stopped replicas. */
     ENTRY_BLOCKED("EntryBlocked"),
-    /** The members report a different pool ID than the one that the pool was bootstrapped with. */
+    /** The members report a pool ID or zones that differ from those of this pool. */
     IDENTITY_MISMATCH("IdentityMismatch"),
     /**
      * The pool was bootstrapped earlier, but all members are now empty. It is never bootstrapped again automatically.
      */
     DATA_LOST("DataLost"),
+    /** Volumes or Tables of an earlier pool exist, so the operator does not start an empty pool in its place. */
+    EARLIER_DATA_FOUND("EarlierDataFound"),
     /** Reserved. The operator does not set this reason. */
     NO_ZONES("NoZones"),
     /** A Kubernetes object that the pool needs already exists and is not owned by the pool. */

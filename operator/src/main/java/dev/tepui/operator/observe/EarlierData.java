@@ -1,0 +1,32 @@
+package dev.tepui.operator.observe;
+
+import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.operator.naming.PoolNames;
+import java.util.List;
+
+/**
+ * The evidence that a pool without a StoragePool has held data. Its Secrets and StatefulSets are no evidence: they hold
+ * no items, and can remain after a user has deleted the volumes on purpose.
+ *
+ * @param tables the names of the Table resources whose status shows that their table has existed
+ */
+public record EarlierData(List<DataVolume> volumes, List<String> tables) {
+    public static final EarlierData NONE = new EarlierData(List.of(), List.of());
+
+    /** @param tables the Tables of the pool's namespace */
+    public static EarlierData of(PoolNames pool, List<DataVolume> volumes, List<Table> tables) {
+        return new EarlierData(
+                volumes,
+                tables.stream()
+                        .filter(table -> TableObserver.poolOf(table).equals(pool))
+                        .filter(table ->
+                                table.getStatus() != null && table.getStatus().getTableID() != null)
+                        .map(table -> table.getMetadata().getName())
+                        .sorted()
+                        .toList());
+    }
+
+    public boolean exists() {
+        return !equals(NONE);
+    }
+}

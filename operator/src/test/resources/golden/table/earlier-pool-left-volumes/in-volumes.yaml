@@ -1,0 +1,3 @@
+- {object: PersistentVolumeClaim data-default-z1-0, zone: z1, cell: 0}
+- {object: PersistentVolumeClaim data-default-z2-0, zone: z2, cell: 0}
+- {object: PersistentVolumeClaim data-default-z3-0, zone: z3, cell: 0}
