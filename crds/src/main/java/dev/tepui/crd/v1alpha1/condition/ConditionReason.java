@@ -133,7 +133,7 @@ public enum ConditionReason {
      * groups.
      */
     GROUPS_WITHOUT_LEADER("GroupsWithoutLeader"),
-    /** All replication groups have a leader, but no member reports that it is ready to accept requests. */
+    /** All replication groups have a leader, but no member is ready, or stalled disks prevent a quorum. */
     MEMBERS_NOT_READY("MembersNotReady"),
     /** Quorum is lost. A forced recovery waits for an administrator's confirmation. */
     CONFIRMATION_REQUIRED("ConfirmationRequired"),
