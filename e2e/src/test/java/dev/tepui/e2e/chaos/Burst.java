@@ -42,9 +42,10 @@ record Burst(
     /** DynamoDB allows 300 operators and functions, and each term has up to three with its AND. */
     private static final int COMPARISONS_MAX = 100;
 
-    /** Puts every item once. */
-    static Burst loading(ItemDesign items) {
-        return new Burst(WriteApi.PUT, false, items.count(), 3, 1, Kind.PUT, Mutation.REPLACE, 1, 1, "", 0, false);
+    /** Puts or deletes every item once. */
+    static Burst ofEveryItem(Kind kind, ItemDesign items) {
+WriteApi api = kind == Kind.PUT ? WriteApi.PUT : WriteApi.DELETE;
+        return new Burst(api, false, items.count(), 3, 1, kind, Mutation.REPLACE, 1, 1, "", 0, false);
     }
 
     static Burst choose(Choices choices, WriteApi api, Mutation mutation, TableDesign table, ItemDesign items) {

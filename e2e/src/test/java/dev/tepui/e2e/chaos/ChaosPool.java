@@ -68,7 +68,7 @@ final class ChaosPool implements AutoCloseable {
         volumes = new SmallVolumes("tepui-" + endpoint(0).getHost());
         disks = MEMBERS.stream().map(pool::attachFaultyDisk).toList();
         jvmOptions = new ArrayList<>(build.fastStartOptions());
-        jvmOptions.add("-XX:+HeapDumpOnOutOfMemoryError");
+        jvmOptions.addAll(List.of("-XX:+HeapDumpOnOutOfMemoryError", "-Xlog:gc,gc+cpu:gc-%p.txt:utctime"));
         for (int member : MEMBERS) {
             clients.put(endpoint(member), DynamoDbClients.withoutRetries(endpoint(member), CLIENT_TIMEOUT));
         }

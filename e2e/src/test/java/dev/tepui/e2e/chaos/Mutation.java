@@ -27,6 +27,9 @@ enum Mutation {
     /** DynamoDB's 4 KB for an expression, less the actions that every update has. */
     private static final int ACTIONS_MAX_LENGTH = 4070;
 
+    /** DynamoDB's 8 KB for a statement, less the longest condition. */
+    private static final int CLAUSES_MAX_LENGTH = 5600;
+
     private final String clause;
     private final String action;
     private final Predicate<ValueShape> appliesTo;
@@ -55,11 +58,12 @@ enum Mutation {
 
     /** The same as the clauses of a PartiQL statement, still with named placeholders. */
     String statementClauses(int actions) {
+        int fitting = Math.min(actions, CLAUSES_MAX_LENGTH / (clause.length() + action.length() + 4));
         return "SET w=:w SET i=:i "
                 + switch (this) {
                     case ADD_MEMBERS -> "SET v=set_add(v,:v)";
                     case DELETE_MEMBERS -> "SET v=set_delete(v,:v)";
-                    default -> clause + " " + join(actions, " " + clause + " ");
+                    default -> clause + " " + join(fitting, " " + clause + " ");
                 };
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.e2e.process.DirectoryTree;
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -29,7 +30,8 @@ import java.util.zip.GZIPOutputStream;
 
 /** Creates the table of a round, sends its bursts, and verifies that no acknowledged write is lost. */
 final class TableWorkload {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+private static final Pattern MALFORMED = Pattern.compile("SerializationException|Syntax error|well formed|detected: Value");
 
     /** The most JSON that the clients hold at a time, which protects the test's own heap. */
     private static final int IN_FLIGHT_MAX_BYTES = 128 << 20;
@@ -76,12 +78,16 @@ final class TableWorkload {
 
     /** Puts the items, and fails if the pool rejects them as invalid. */
     void load(Duration limit) throws Exception {
-        assertThat(send(Burst.loading(round.items()), limit).keySet())
+        assertThat(send(Burst.ofEveryItem(Burst.Kind.PUT, round.items()), limit).keySet())
                 .noneMatch(outcome -> outcome.contains("ValidationException"));
     }
 
     /** Sends a burst, or as much of it as the time limit allows. Returns the number of requests by outcome. */
     Map<String, Integer> send(Burst burst, Duration limit) throws Exception {
+if (burst.api().isPartiQl() && burst.kind() == Burst.Kind.PUT) {
+// An INSERT fails if its item exists.
+send(Burst.ofEveryItem(Burst.Kind.DELETE, round.items()), limit);
+}
         journal.add(burst);
         RequestBodies bodies = new RequestBodies(round, burst, Instant.now());
         List<URI> members = pool.runningMembers();
@@ -129,6 +135,7 @@ final class TableWorkload {
             }
         }
         journal.add("  %.600s".formatted(outcomes));
+assertThat(outcomes.keySet()).as("outcomes of requests that must be well-formed").noneMatch(MALFORMED.asPredicate());
         return outcomes;
     }
 

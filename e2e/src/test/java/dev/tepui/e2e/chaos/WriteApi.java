@@ -28,6 +28,10 @@ enum WriteApi {
         return EnumSet.of(PUT, UPDATE, DELETE, BATCH, TRANSACTION).contains(this);
     }
 
+    boolean isPartiQl() {
+        return EnumSet.of(STATEMENT, BATCH_OF_STATEMENTS, TRANSACTION_OF_STATEMENTS).contains(this);
+    }
+
     /** Whether the API starts a job that reads the items from files. */
     boolean isJob() {
         return this == BULK_PUT || this == IMPORT;
