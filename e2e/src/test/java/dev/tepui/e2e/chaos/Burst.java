@@ -44,7 +44,7 @@ record Burst(
 
     /** Puts or deletes every item once. */
     static Burst ofEveryItem(Kind kind, ItemDesign items) {
-WriteApi api = kind == Kind.PUT ? WriteApi.PUT : WriteApi.DELETE;
+        WriteApi api = kind == Kind.PUT ? WriteApi.PUT : WriteApi.DELETE;
         return new Burst(api, false, items.count(), 3, 1, kind, Mutation.REPLACE, 1, 1, "", 0, false);
     }
 

@@ -60,7 +60,7 @@ final class ChaosPool implements AutoCloseable {
     private volatile int affected;
     private volatile long healthyQuorumSinceNanos = System.nanoTime();
 
-    ChaosPool(ProjectFiles build, Path directory, Journal journal) {
+    ChaosPool(ProjectFiles build, List<String> moreJvmOptions, Path directory, Journal journal) {
         this.build = build;
         this.directory = directory;
         this.journal = journal;
@@ -68,7 +68,8 @@ final class ChaosPool implements AutoCloseable {
         volumes = new SmallVolumes("tepui-" + endpoint(0).getHost());
         disks = MEMBERS.stream().map(pool::attachFaultyDisk).toList();
         jvmOptions = new ArrayList<>(build.fastStartOptions());
-        jvmOptions.addAll(List.of("-XX:+HeapDumpOnOutOfMemoryError", "-Xlog:gc,gc+cpu:gc-%p.txt:utctime"));
+        jvmOptions.addAll(moreJvmOptions);
+        jvmOptions.add("-XX:+HeapDumpOnOutOfMemoryError");
         for (int member : MEMBERS) {
             clients.put(endpoint(member), DynamoDbClients.withoutRetries(endpoint(member), CLIENT_TIMEOUT));
         }

@@ -6,6 +6,7 @@ import dev.tepui.e2e.project.ProjectFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -20,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @SystemTest
 class ChaosTest {
-    private static final long SEED = Long.getLong("tepui.seed", 1);
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
@@ -29,38 +28,41 @@ class ChaosTest {
     @Slow
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldSurviveEachFaultOnce() throws Exception {
-        run("shouldSurviveEachFaultOnce", LongStream.range(SEED, SEED + Fault.values().length), 10);
+        run(LongStream.rangeClosed(1, Fault.values().length), 10, List.of());
     }
 
     @Test
     @Slow
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void shouldSurviveALongRun() throws Exception {
+        long first = Long.getLong("tepui.seed", 1);
         Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("tepui.chaos.minutes", 30)));
         LongStream seeds =
-                LongStream.iterate(SEED, seed -> seed == SEED || Instant.now().isBefore(end), seed -> seed + 1);
-        run("shouldSurviveALongRun", seeds, 100);
+                LongStream.iterate(first, seed -> seed == first || Instant.now().isBefore(end), seed -> seed + 1);
+        // With the optimizing compiler, as in the image, items of tiny values take a third of the CPU time.
+        run(seeds, 100, List.of("-XX:TieredStopAtLevel=4"));
     }
 
-    private void run(String test, LongStream seeds, int percent) throws Exception {
+    private void run(LongStream seeds, int percent, List<String> jvmOptions) throws Exception {
         String checkout = System.getProperty("tepui.chaos.checkout");
         ProjectFiles build = checkout == null ? ProjectFiles.find() : new ProjectFiles(Path.of(checkout));
         Journal journal = new Journal();
-        try (ChaosPool pool = new ChaosPool(build, directory, journal);
+        try (ChaosPool pool = new ChaosPool(build, jvmOptions, directory, journal);
                 JsonClient client = new JsonClient()) {
             pool.start();
             ChaosRun run = new ChaosRun(pool, client, journal, percent);
             try {
                 run.play(seeds);
             } catch (AssertionError | ExecutionException e) {
-                String repeat = "make test-one T='ChaosTest#" + test + "' SLOW=1 ARGS='-Dtepui.seed=" + run.seed()
+                String repeat = "make test-one T='ChaosTest#shouldSurviveALongRun' SLOW=1"
+                        + " ARGS='-Dtepui.chaos.minutes=0 -Dtepui.seed=" + run.seed()
                         + (checkout == null ? "'" : " -Dtepui.chaos.checkout=" + checkout + "'");
                 String report = """
-                        Seed %d failed, in a run that began with seed %d: %s
+                        Seed %d failed: %s
                         Repeat it with: %s
                         Logs, data and heap dumps are in %s. The latest requests and faults were:
                         %s
-                        """.formatted(run.seed(), SEED, e.getMessage(), repeat, directory, journal.recent());
+                        """.formatted(run.seed(), e.getMessage(), repeat, directory, journal.recent());
                 throw new AssertionError(report, e);
             }
         }

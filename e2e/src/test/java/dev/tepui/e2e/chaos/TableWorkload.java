@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.e2e.process.DirectoryTree;
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -25,13 +24,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 
 /** Creates the table of a round, sends its bursts, and verifies that no acknowledged write is lost. */
 final class TableWorkload {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
-private static final Pattern MALFORMED = Pattern.compile("SerializationException|Syntax error|well formed|detected: Value");
+    private static final Pattern MALFORMED =
+            Pattern.compile("SerializationException|Syntax error|well formed|detected: Value");
 
     /** The most JSON that the clients hold at a time, which protects the test's own heap. */
     private static final int IN_FLIGHT_MAX_BYTES = 128 << 20;
@@ -84,10 +85,10 @@ private static final Pattern MALFORMED = Pattern.compile("SerializationException
 
     /** Sends a burst, or as much of it as the time limit allows. Returns the number of requests by outcome. */
     Map<String, Integer> send(Burst burst, Duration limit) throws Exception {
-if (burst.api().isPartiQl() && burst.kind() == Burst.Kind.PUT) {
-// An INSERT fails if its item exists.
-send(Burst.ofEveryItem(Burst.Kind.DELETE, round.items()), limit);
-}
+        if (burst.api().isPartiQl() && burst.kind() == Burst.Kind.PUT) {
+            // An INSERT fails if its item exists.
+            send(Burst.ofEveryItem(Burst.Kind.DELETE, round.items()), limit);
+        }
         journal.add(burst);
         RequestBodies bodies = new RequestBodies(round, burst, Instant.now());
         List<URI> members = pool.runningMembers();
@@ -135,7 +136,9 @@ send(Burst.ofEveryItem(Burst.Kind.DELETE, round.items()), limit);
             }
         }
         journal.add("  %.600s".formatted(outcomes));
-assertThat(outcomes.keySet()).as("outcomes of requests that must be well-formed").noneMatch(MALFORMED.asPredicate());
+        assertThat(outcomes.keySet())
+                .as("outcomes of requests that must be well-formed")
+                .noneMatch(MALFORMED.asPredicate());
         return outcomes;
     }
 

@@ -29,7 +29,8 @@ enum WriteApi {
     }
 
     boolean isPartiQl() {
-        return EnumSet.of(STATEMENT, BATCH_OF_STATEMENTS, TRANSACTION_OF_STATEMENTS).contains(this);
+        return EnumSet.of(STATEMENT, BATCH_OF_STATEMENTS, TRANSACTION_OF_STATEMENTS)
+                .contains(this);
     }
 
     /** Whether the API starts a job that reads the items from files. */
