@@ -136,18 +136,30 @@ public final class ItemCodec {
         return attributes;
     }
 
-    private static void skip(BinaryReader in, int kind, int depth) {
+    /** Counts an item's values at all levels, including the elements of sets, without decoding them. */
+    public static int valueCount(byte[] bytes) {
+        BinaryReader in = open(bytes);
+        in.getVarint();
+        // The attributes have the layout of a map, which is neither a level nor a value.
+        return skip(in, M, -1) - 1;
+    }
+
+    /** Returns the number of skipped values. */
+    private static int skip(BinaryReader in, int kind, int depth) {
+        int values = 1;
         switch (kind) {
             case S, B -> in.skip(in.getLength());
             case N -> skipNumber(in);
             case SS, BS -> {
                 for (int left = in.getLength(); left > 0; left--) {
                     in.skip(in.getLength());
+                    values++;
                 }
             }
             case NS -> {
                 for (int left = in.getLength(); left > 0; left--) {
                     skipNumber(in);
+                    values++;
                 }
             }
             case M, L -> {
@@ -156,12 +168,13 @@ public final class ItemCodec {
                     if (kind == M) {
                         in.skip(in.getLength());
                     }
-                    skip(in, in.getByte(), deeper);
+                    values += skip(in, in.getByte(), deeper);
                 }
             }
             case TRUE, FALSE, NULL -> {}
             default -> throw unknown(kind);
         }
+        return values;
     }
 
     private static void skipNumber(BinaryReader in) {

@@ -18,11 +18,13 @@ record MeasuredValue(AttributeValue value, long minBytes, int levels) {
             case AttributeValue.N ignored -> new MeasuredValue(value, 1, 0);
             case AttributeValue.NS(var numbers) -> new MeasuredValue(value, numbers.size(), 0);
             case AttributeValue.L(var elements) -> ofContainer(value, elements, 0);
-            case AttributeValue.M(var entries) ->
-                ofContainer(
-                        value,
-                        entries.values(),
-                        entries.keySet().stream().mapToLong(String::length).sum());
+            case AttributeValue.M(var entries) -> {
+                long nameBytes = 0;
+                for (String name : entries.keySet()) {
+                    nameBytes += name.length();
+                }
+                yield ofContainer(value, entries.values(), nameBytes);
+            }
             default -> new MeasuredValue(value, ItemSize.of(value), 0);
         };
     }

@@ -14,6 +14,6 @@ public enum ItemRules {
     FIRST,
     /** DynamoDB's rules. */
     SERVICE,
-    /** As {@link #SERVICE}, and a transaction is cancelled if its part in one group would copy too many bytes. */
+    /** As {@link #SERVICE}, and a transaction is cancelled if its part in one group would copy or decode too much. */
     BOUNDED
 }

@@ -121,6 +121,17 @@ class EntryBoundsTest {
     }
 
     @Test
+    void shouldCancelATransactionOnMoreThanFourMegabytesOfTinyValues() {
+        AttributeValue list = new AttributeValue.L(Collections.nCopies(200_000, new AttributeValue.Null()));
+        Bytes item = new Bytes(ItemCodec.encode(new Item(Map.of("v", list))));
+        IntStream.range(0, 11).forEach(i -> group.apply(Machines.put(key(i), item)));
+        IntFunction<Command.OfItem> check = i -> new Command.CheckItem(write(i, ItemRules.BOUNDED));
+
+        assertThat(commit(actions(10, check)).stage()).isEqualTo(Reply.Prepared.Stage.COMMITTED);
+        assertThat(commit(actions(11, check)).stage()).isEqualTo(Reply.Prepared.Stage.REFUSED);
+    }
+
+    @Test
     void shouldCommitLargeTransactionsThatCopyLess() {
         putLarge(100);
 

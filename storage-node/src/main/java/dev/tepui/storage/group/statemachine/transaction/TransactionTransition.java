@@ -205,7 +205,7 @@ public record TransactionTransition(
     /** Performs the actions in order. Each sees the effects of the previous ones. */
     private List<Reply> perform(List<Command.OfItem> actions, ApplyContext step, Overlay now, Pass pass) {
         List<Reply> outcomes = new ArrayList<>(actions.size());
-        CopiedBytes copied = new CopiedBytes(now);
+        TransactionLimits limits = new TransactionLimits(now);
         for (Command.OfItem action : actions) {
             ApplyContext one = new ApplyContext(
                     new Position(step.index(), outcomes.size()),
@@ -213,12 +213,12 @@ public record TransactionTransition(
                     step.afterMillis(),
                     Cause.CLIENT,
                     null,
-                    copied,
+                    limits,
                     new WriteBatch());
             Reply outcome = pass == Pass.FINISH ? items.perform(action, one) : items.write(action, one);
             boolean isLimited = pass != Pass.FINISH && action.write().rules() == ItemRules.BOUNDED;
-            if (isLimited && !copied.tryAdd(one.writes(), outcome)) {
-                return Collections.nCopies(actions.size(), CopiedBytes.TOO_LARGE);
+            if (isLimited && !limits.tryAdd(action, one.writes(), outcome)) {
+                return Collections.nCopies(actions.size(), TransactionLimits.TOO_LARGE);
             }
             if (pass == Pass.DRY_RUN) {
                 // Each action has its own item, so a later one depends only on the sizes of item collections.
