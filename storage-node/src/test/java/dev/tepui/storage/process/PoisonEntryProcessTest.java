@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.Slow;
 import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -67,6 +68,7 @@ class PoisonEntryProcessTest {
     }
 
     @Test
+    @Slow
     void shouldRebuildTheOthersFromAMemberWithMoreMemory() throws Exception {
         NodeProcess stopped = poison();
 
