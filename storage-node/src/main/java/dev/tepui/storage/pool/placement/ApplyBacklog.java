@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.placement;
 
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.admission.Rejection;
@@ -25,6 +26,8 @@ final class ApplyBacklog {
 
     /** A smaller proposal is not counted, because a group applies its whole queue of those within seconds. */
     static final long COUNTED_MIN_BYTES = 16 << 10;
+
+    private static final int ALL_INDEXES = -1;
 
     private record TableGroup(int table, int group) {}
 
@@ -62,16 +65,35 @@ final class ApplyBacklog {
         }
         TableGroup key = new TableGroup(table, group);
         Turn turn = new Turn(bytes, new CompletableFuture<>());
-        CompletionStage<T> result = turn.granted().thenCompose(granted -> proposal.get());
-        result.whenComplete((outcome, failure) -> {
-            if (!turn.granted().isCompletedExceptionally()) {
-                update(key, lane -> lane.bytes -= bytes);
-            }
-        });
-        update(key, lane -> lane.waiting.add(turn));
+        CompletionStage<T> result = enqueue(key, turn, proposal);
         if (!turn.granted().isDone()) {
             timing.schedule(() -> expire(key, turn), Admission.WAIT_MAX_MILLIS);
         }
+        return result;
+    }
+
+    /**
+     * Starts a write of index entries once there is room, however long that takes. All indexes count as one table,
+     * because one changed item makes each of them send a copy at the same time.
+     */
+    <T> CompletionStage<T> submitIndexChange(
+            int group, Command.ChangeIndex command, Supplier<CompletionStage<T>> write) {
+        long bytes = command.changes().stream()
+                .mapToLong(change -> change.entry() == null ? 0 : change.entry().array().length)
+                .sum();
+        return bytes < COUNTED_MIN_BYTES
+                ? write.get()
+                : enqueue(new TableGroup(ALL_INDEXES, group), new Turn(bytes, new CompletableFuture<>()), write);
+    }
+
+    private <T> CompletionStage<T> enqueue(TableGroup key, Turn turn, Supplier<CompletionStage<T>> proposal) {
+        CompletionStage<T> result = turn.granted().thenCompose(granted -> proposal.get());
+        result.whenComplete((outcome, failure) -> {
+            if (!turn.granted().isCompletedExceptionally()) {
+                update(key, lane -> lane.bytes -= turn.bytes());
+            }
+        });
+        update(key, lane -> lane.waiting.add(turn));
         return result;
     }
 

@@ -3,17 +3,20 @@ package dev.tepui.storage.pool.placement;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
-import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
+import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.pool.placement.Frame.Status;
 import dev.tepui.storage.task.Stages;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -22,6 +25,7 @@ import java.util.function.Function;
  */
 public final class ForwardedRequests {
     private final Router router;
+    private final Map<UUID, CompletionStage<Replica.Outcome>> proposals = new ConcurrentHashMap<>();
 
     /** Serves requests from the local replicas of {@code router}. */
     public ForwardedRequests(Router router) {
@@ -78,8 +82,8 @@ public final class ForwardedRequests {
             return notLeader(group, replica);
         }
         // Decoded here, because the state machine must never see an entry that it cannot read.
-        Command command = CommandCodec.decodeRequest(request).command();
-        return router.propose(replica.get(), command, request).handle((outcome, failure) -> {
+        Request decoded = CommandCodec.decodeRequest(request);
+        return proposeOnce(replica.get(), decoded, request).handle((outcome, failure) -> {
             if (Stages.unwrap(failure) instanceof Groups.OverloadedException) {
                 return Frame.reject(failure);
             }
@@ -92,6 +96,21 @@ public final class ForwardedRequests {
                 case Replica.Unknown unknown -> Frame.respond(Status.UNKNOWN, unknown.reason());
             };
         });
+    }
+
+    /**
+     * A retry shares the outcome of its request's proposal in flight. Senders retry when the log is slow, and further
+     * copies would keep it slow. If two attempts race here, the state machine still recognizes the second one.
+     */
+    private CompletionStage<Replica.Outcome> proposeOnce(Replica leader, Request request, byte[] encoded) {
+        UUID id = request.id();
+        CompletionStage<Replica.Outcome> inFlight = proposals.get(id);
+        if (inFlight != null) {
+            return inFlight;
+        }
+        CompletionStage<Replica.Outcome> proposal = router.propose(leader, request.command(), encoded);
+        proposals.put(id, proposal);
+        return proposal.whenComplete((outcome, failure) -> proposals.remove(id));
     }
 
     private CompletionStage<byte[]> behindBarrier(int group, Function<Replica, CompletionStage<byte[]>> then) {

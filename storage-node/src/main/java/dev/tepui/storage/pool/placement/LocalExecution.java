@@ -34,10 +34,10 @@ final class LocalExecution {
     /** The groups of the reads that workers have not finished. */
     private final Map<CompletableFuture<ReadReply>, Integer> reading = new ConcurrentHashMap<>();
 
-    LocalExecution(Router.Parts parts, Admission admission) {
+    LocalExecution(Router.Parts parts, Admission admission, ApplyBacklog backlog) {
         this.parts = parts;
         this.admission = admission;
-        this.backlog = new ApplyBacklog(parts.scheduler());
+        this.backlog = backlog;
     }
 
     /** Returns the number of requests that this member has rejected for lack of capacity. */

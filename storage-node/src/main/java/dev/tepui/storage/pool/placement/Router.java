@@ -60,6 +60,7 @@ public final class Router implements Groups {
 
     private final Parts parts;
     private final Admission admission;
+    private final ApplyBacklog backlog;
     private final LocalExecution execution;
     private final RoutingHints targets;
     private final FailureLog failures;
@@ -77,7 +78,8 @@ public final class Router implements Groups {
     public Router(Parts parts) {
         this.parts = parts;
         this.admission = parts.admission();
-        this.execution = new LocalExecution(parts, admission);
+        this.backlog = new ApplyBacklog(parts.scheduler());
+        this.execution = new LocalExecution(parts, admission, backlog);
         this.targets = new RoutingHints(parts.placement(), parts.self());
         this.failures = new FailureLog(parts.scheduler());
         this.deadlines = PeriodicTask.of("request-deadlines", SWEEP_MILLIS, parts.scheduler(), this::sweep);
@@ -106,7 +108,10 @@ public final class Router implements Groups {
 
     @Override
     public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
-        return start(new WriteCall(this, group, command, attemptOrNull));
+        Supplier<CompletionStage<Reply>> write = () -> start(new WriteCall(this, group, command, attemptOrNull));
+        return command instanceof Command.ChangeIndex change
+                ? backlog.submitIndexChange(group, change, write)
+                : write.get();
     }
 
     @Override
