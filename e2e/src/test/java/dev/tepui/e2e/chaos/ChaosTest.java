@@ -24,11 +24,11 @@ class ChaosTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
+    /** These seeds use every API, and have hung syncs, a slow disk, a killed member and a full disk. */
     @Test
-    @Slow
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void shouldSurviveEachFaultOnce() throws Exception {
-        run(LongStream.rangeClosed(1, Fault.values().length), 10, List.of());
+    void shouldSurviveAShortRun() throws Exception {
+        run(LongStream.rangeClosed(1, 4), 10, List.of());
     }
 
     @Test

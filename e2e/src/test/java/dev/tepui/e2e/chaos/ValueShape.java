@@ -35,7 +35,7 @@ enum ValueShape {
         this.ofElements = ofElements;
     }
 
-    /** Chooses between few large and many tiny elements with equal probability. */
+    /** Chooses a shape of few large elements as often as one of many tiny elements. */
     static ValueShape choose(Choices choices) {
         return choices.oneIn(4) ? choices.oneOf(TEXT, INCOMPRESSIBLE_BINARY, LIST_OF_TEXTS) : choices.oneOf(values());
     }
