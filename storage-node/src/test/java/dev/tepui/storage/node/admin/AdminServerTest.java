@@ -8,6 +8,9 @@ import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.statemachine.GroupStateMachine;
+import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -479,7 +482,7 @@ class AdminServerTest {
 
         @Override
         public StateMachine open(int group) {
-            return null;
+            return new GroupStateMachine(new Shard(group, 0, 0), new MemoryStore());
         }
 
         @Override

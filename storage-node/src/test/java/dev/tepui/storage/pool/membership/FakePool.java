@@ -7,6 +7,9 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.statemachine.GroupStateMachine;
+import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
@@ -96,7 +99,7 @@ final class FakePool {
             if (group == Replica.CATALOGUE) {
                 onCatalogue.run();
             }
-            return null;
+            return new GroupStateMachine(new Shard(group, 0, 0), new MemoryStore());
         }
 
         @Override
