@@ -24,11 +24,8 @@ import java.util.function.Function;
  * the leader responds with a leader hint. A request that does not decode is rejected before it can reach a log.
  */
 public final class ForwardedRequests {
-    /** After a split, a request keeps its ID in the new group. */
-    private record ProposalId(int group, UUID request) {}
-
     private final Router router;
-    private final Map<ProposalId, CompletionStage<Replica.Outcome>> proposals = new ConcurrentHashMap<>();
+    private final Map<UUID, CompletionStage<Replica.Outcome>> proposals = new ConcurrentHashMap<>();
 
     /** Serves requests from the local replicas of {@code router}. */
     public ForwardedRequests(Router router) {
@@ -106,7 +103,7 @@ public final class ForwardedRequests {
      * copies would keep it slow. If two attempts race here, the state machine still recognizes the second one.
      */
     private CompletionStage<Replica.Outcome> proposeOnce(Replica leader, Request request, byte[] encoded) {
-        ProposalId id = new ProposalId(leader.group(), request.id());
+        UUID id = request.id();
         CompletionStage<Replica.Outcome> inFlight = proposals.get(id);
         if (inFlight != null) {
             return inFlight;
