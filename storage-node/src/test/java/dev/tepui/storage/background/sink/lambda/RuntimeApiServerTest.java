@@ -3,6 +3,7 @@ package dev.tepui.storage.background.sink.lambda;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.background.sink.destination.SendOutcome.Accepted;
@@ -226,8 +227,9 @@ class RuntimeApiServerTest {
         assertThat(released.headers()).containsEntry("connection", "close");
         assertThat(busy.in.read()).isEqualTo(-1);
         assertThat(outcome).isNotDone();
-        assertThatThrownBy(() -> new Socket("127.0.0.1", idle.socket.getPort()).close())
-                .isInstanceOf(ConnectException.class);
+        // The JDK closes a listening socket only when its selector runs again.
+        await().untilAsserted(() -> assertThatThrownBy(() -> new Socket("127.0.0.1", idle.socket.getPort()).close())
+                .isInstanceOf(ConnectException.class));
     }
 
     /** Returns a client whose long poll the server has received. */
