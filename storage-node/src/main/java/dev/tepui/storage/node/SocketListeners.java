@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +48,8 @@ final class SocketListeners implements Listeners {
         servers = Api.Servers.of(vertx, endpoints.api());
         Consensus consensus = endpoints.consensus();
         // The catalogue on a stalled disk falls behind, and leaving the Service does not end open connections.
-        servers.api().closeConnectionsWhile(() -> consensus.diskHealth().isStalled() && consensus.avoidsLeadership());
+        BooleanSupplier isStale = () -> consensus.diskHealth().isStalled() && consensus.avoidsLeadership();
+        servers.all().forEach(server -> server.closeConnectionsWhile(isStale));
         liveness = new LivenessCheck(endpoints.failures(), consensus::diskHealth);
         liveness.watch("scheduler", task -> endpoints.scheduler().schedule(task, 0));
         liveness.start();

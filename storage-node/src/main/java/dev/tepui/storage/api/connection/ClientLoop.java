@@ -58,9 +58,6 @@ public abstract class ClientLoop extends VerticleBase {
     /** The number of requests in flight. Thread-safe. */
     protected abstract int inFlight();
 
-    /** Makes every later response close its connection. Thread-safe. */
-    protected abstract void closeConnectionsAfterResponse();
-
     /** The port numbers, with the plaintext port first if there is one. */
     final List<Integer> ports() {
         return numbers;
@@ -89,8 +86,6 @@ public abstract class ClientLoop extends VerticleBase {
 
     /** See {@link ClientServer#stop}. */
     final Future<Void> shutdown(Duration deadline) {
-        // Set immediately, so that it also applies to a response that is being built.
-        closeConnectionsAfterResponse();
         return Future.join(ports.stream()
                         .map(port -> port.shutdown().apply(deadline))
                         .toList())

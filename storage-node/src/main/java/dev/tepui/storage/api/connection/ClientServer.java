@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,7 @@ public abstract class ClientServer {
     private final ApiServerConfig config;
     private final List<ClientLoop> loops = new ArrayList<>();
     private volatile int port;
+    private volatile BooleanSupplier closing = () -> false;
 
     /** Creates a server that is not listening yet. */
     protected ClientServer(Vertx vertx, ApiServerConfig config) {
@@ -68,11 +70,21 @@ public abstract class ClientServer {
 
     /** Drains clients gradually: each response closes its connection, and the client may reconnect to another node. */
     public final void windDown() {
-        loops.forEach(ClientLoop::closeConnectionsAfterResponse);
+        closeConnectionsWhile(() -> true);
+    }
+
+    /** Makes each response close its connection while the condition holds. */
+    public final void closeConnectionsWhile(BooleanSupplier condition) {
+        closing = condition;
+    }
+
+    protected final boolean isClosing() {
+        return closing.getAsBoolean();
     }
 
     /** Stops gracefully; completes when all connections are closed, at the latest after {@code deadline}. */
     public final CompletionStage<Void> stop(Duration deadline) {
+        windDown();
         List<Future<Void>> stopping =
                 loops.stream().map(loop -> loop.shutdown(deadline)).toList();
         return Future.join(stopping).<Void>mapEmpty().toCompletionStage();

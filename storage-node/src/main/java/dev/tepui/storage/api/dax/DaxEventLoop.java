@@ -3,12 +3,14 @@ package dev.tepui.storage.api.dax;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.ClientLoop;
 import dev.tepui.storage.api.connection.IdleConnectionReaper;
+import dev.tepui.storage.api.connection.LargeRequestLane;
 import dev.tepui.storage.api.connection.TicketReleases;
 import dev.tepui.storage.api.connection.TlsPort;
 import io.vertx.core.Future;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /** The part of the DAX server that runs on one event loop. */
 final class DaxEventLoop extends ClientLoop {
@@ -16,15 +18,16 @@ final class DaxEventLoop extends ClientLoop {
     private final NetServerOptions options;
     private final IdleConnectionReaper<DaxConnection> watch;
     private final Executor thread = executor();
+    private final BooleanSupplier closing;
     private TicketReleases releases;
+    private LargeRequestLane largeRequests;
 
     /** Written only by the event loop. */
     private volatile int inFlight;
 
-    private volatile boolean closing;
-
-    DaxEventLoop(DaxServer.Parts parts) {
+    DaxEventLoop(DaxServer.Parts parts, BooleanSupplier closing) {
         super(parts.config());
+        this.closing = closing;
         this.parts = parts;
         ApiServerConfig config = parts.config();
         this.options = new NetServerOptions()
@@ -66,7 +69,12 @@ final class DaxEventLoop extends ClientLoop {
     @Override
     public Future<?> start() {
         releases = new TicketReleases(vertx);
+        largeRequests = new LargeRequestLane(vertx, parts.config());
         return super.start();
+    }
+
+    LargeRequestLane largeRequests() {
+        return largeRequests;
     }
 
     TicketReleases releases() {
@@ -95,13 +103,8 @@ final class DaxEventLoop extends ClientLoop {
         return inFlight;
     }
 
-    @Override
-    protected void closeConnectionsAfterResponse() {
-        closing = true;
-    }
-
     /** Whether each response closes its connection. */
     boolean isClosing() {
-        return closing;
+        return closing.getAsBoolean();
     }
 }

@@ -220,10 +220,13 @@ final class DaxExchange {
                 whenListsAreKnown(() -> translate(arguments)).exceptionallyCompose(this::rejectUnauthenticated);
         return translation.thenCompose(request -> {
             tables = request.result().tables();
-            call = parts.dispatcher().read(caller, entry, request.json(), message.memory());
-            admission = parts.dispatcher().requireAdmission(call, origin);
-            CompletionStage<Operation.ResponseBody> response = visit.permit(call, entry)
-                    .thenCompose(permitted -> entry.operation().handle(call));
+            CompletionStage<Operation.ResponseBody> response = loop.largeRequests()
+                    .start(request.json().length, () -> {
+                        call = parts.dispatcher().read(caller, entry, request.json(), message.memory());
+                        admission = parts.dispatcher().requireAdmission(call, origin);
+                        return visit.permit(call, entry)
+                                .thenCompose(permitted -> entry.operation().handle(call));
+                    });
             return onEventLoop(response).thenCompose(done -> {
                 changed = WRITES.contains(operation);
                 ResponseTree tree = new ResponseTree();

@@ -38,6 +38,6 @@ public final class DaxServer extends ClientServer {
 
     @Override
     protected ClientLoop loop() {
-        return new DaxEventLoop(parts);
+        return new DaxEventLoop(parts, this::isClosing);
     }
 }

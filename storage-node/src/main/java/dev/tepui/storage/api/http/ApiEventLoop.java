@@ -37,11 +37,6 @@ final class ApiEventLoop extends ClientLoop {
     }
 
     @Override
-    protected void closeConnectionsAfterResponse() {
-        exchanges.closeConnectionsWhile(() -> true);
-    }
-
-    @Override
     public Future<?> start() {
         exchanges.on(context);
         return super.start();

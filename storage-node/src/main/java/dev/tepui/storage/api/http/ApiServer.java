@@ -12,7 +12,6 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 
 /** The HTTP server for the DynamoDB API of a node. */
 public final class ApiServer extends ClientServer {
@@ -38,7 +37,6 @@ public final class ApiServer extends ClientServer {
     private final Vertx vertx;
     private final Parts parts;
     private final Map<String, Route> routes = new HashMap<>();
-    private BooleanSupplier closing = () -> false;
 
     /** Creates a server that is not yet listening. */
     public ApiServer(Vertx vertx, Parts parts) {
@@ -55,11 +53,6 @@ public final class ApiServer extends ClientServer {
     /** Adds a route. Call before the server starts. */
     public void addRoute(String path, Route route) {
         routes.put(path, route);
-    }
-
-    /** Makes each response close its connection while the condition holds. Call before the server starts. */
-    public void closeConnectionsWhile(BooleanSupplier condition) {
-        closing = condition;
     }
 
     /** Serves the port of this started server on a second address too, until Vert.x is closed. */
@@ -79,6 +72,6 @@ public final class ApiServer extends ClientServer {
 
     @Override
     protected ClientLoop loop() {
-        return new ApiEventLoop(parts, Map.copyOf(routes), closing);
+        return new ApiEventLoop(parts, Map.copyOf(routes), this::isClosing);
     }
 }

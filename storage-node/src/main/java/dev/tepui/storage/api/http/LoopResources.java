@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.http;
 
 import dev.tepui.storage.api.connection.ApiServerConfig;
+import dev.tepui.storage.api.connection.LargeRequestLane;
 import dev.tepui.storage.api.connection.TicketReleases;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestObserver;
@@ -27,6 +28,7 @@ final class LoopResources {
     Context context;
     TicketReleases releases;
     WorkerExecutor writers;
+    LargeRequestLane largeRequests;
 
     private final ApiServerConfig config;
     private volatile int inFlight;
@@ -42,6 +44,7 @@ final class LoopResources {
     void on(Context eventLoop) {
         context = eventLoop;
         releases = new TicketReleases(eventLoop.owner());
+        largeRequests = new LargeRequestLane(eventLoop.owner(), config);
         writers = eventLoop.owner().createSharedWorkerExecutor("response-writer", config.eventLoops());
     }
 

@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** A complete request for an operation, from its dispatch to its response. */
@@ -114,6 +115,12 @@ final class OperationExchange implements RequestOrigin {
         if (entry == null) {
             throw Dispatcher.unknownOperation(request.getHeader(ApiExchanges.TARGET), bytes);
         }
+        return loop.largeRequests
+                .start(bytes.length, () -> dispatch(caller, entry, bytes))
+                .toCompletableFuture();
+    }
+
+    private CompletionStage<Operation.ResponseBody> dispatch(Caller caller, Operations.Entry entry, byte[] bytes) {
         call = loop.dispatcher.read(caller, entry, bytes, body.memory());
         admission = loop.dispatcher.requireAdmission(call, this);
         loop.dispatcher.identify(
@@ -123,8 +130,7 @@ final class OperationExchange implements RequestOrigin {
                         request.getHeader(SDK_REQUEST),
                         request.getHeader(SDK_RETRY)));
         return visit.permit(call, entry)
-                .thenCompose(permitted -> entry.operation().handle(call))
-                .toCompletableFuture();
+                .thenCompose(permitted -> entry.operation().handle(call));
     }
 
     private void finish(Operation.ResponseBody response, Throwable failure) {

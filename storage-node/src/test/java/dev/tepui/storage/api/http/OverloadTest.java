@@ -204,4 +204,14 @@ class OverloadTest {
                 .isGreaterThan(Admission.WAIT_MAX_MILLIS / 2);
         assertThat(server.admissions()).containsExactly("memory orders");
     }
+
+    @Test
+    void shouldCompileOnlySmallRequestsOnTheEventLoop() {
+        assertThat(server.call("PutItem", PUT).statusCode()).isEqualTo(200);
+        assertThat(server.admittingThread()).contains("eventloop");
+
+        assertThat(server.call("PutItem", PUT + " ".repeat(40_000)).statusCode())
+                .isEqualTo(200);
+        assertThat(server.admittingThread()).startsWith("request-parser");
+    }
 }

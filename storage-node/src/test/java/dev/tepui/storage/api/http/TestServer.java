@@ -89,6 +89,7 @@ public final class TestServer implements AutoCloseable {
 
     private static final MemberList MEMBERS = MemberList.parse("a/" + HOST, 8010);
 
+    private volatile String admittingThread;
     private final Vertx vertx = Vertx.vertx();
     private final InMemoryPool pool = new InMemoryPool();
     private final Queue<Responded> responded = new ConcurrentLinkedQueue<>();
@@ -158,6 +159,7 @@ public final class TestServer implements AutoCloseable {
         @Override
         public void admitted(String table, long cost) {
             admissions.add("admitted " + table);
+            admittingThread = Thread.currentThread().getName();
         }
 
         @Override
@@ -267,6 +269,11 @@ public final class TestServer implements AutoCloseable {
     /** Waits until this many requests wait at a gate. */
     public void awaitWaiting(Gate gate, int requests) {
         await().until(() -> admission().states().get(gate.ordinal()).waiting() == requests);
+    }
+
+    /** The name of the thread on which the last request was admitted. */
+    String admittingThread() {
+        return admittingThread;
     }
 
     public ManualTime admissionTime() {
