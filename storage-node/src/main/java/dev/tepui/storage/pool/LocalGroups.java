@@ -60,6 +60,9 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     /** Mirrors the store, keyed by the new group. */
     private final Map<Integer, PendingBootstrap> bootstraps = new ConcurrentSkipListMap<>();
 
+    /** The last catalogue replica that was closed. It describes the tables until its successor has caught up. */
+    private volatile GroupStateMachine closedCatalogue;
+
     private CatchUpTracker catchUp;
     private final CatalogueView<Set<Integer>> provisioned =
             new CatalogueView<>(this::catalogue, ProvisionedTables::numbers);
@@ -184,6 +187,9 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     @Override
     public void close(int group) {
         catchUp.forget(group);
+        if (group == Replica.CATALOGUE) {
+            closedCatalogue = newestCatalogue();
+        }
         Local local = locals.getAndSet(group + 1, null);
         if (local != null) {
             local.machine.vectors().close();
@@ -327,8 +333,19 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     /** Returns the catalogue as known to this node. */
     @Override
     public Catalogue catalogue() {
-        Local local = locals.get(Replica.CATALOGUE + 1);
-        return local == null ? NO_TABLES : local.machine.catalogue();
+        GroupStateMachine newest = newestCatalogue();
+        return newest == null ? NO_TABLES : newest.catalogue();
+    }
+
+    private GroupStateMachine newestCatalogue() {
+        Local open = local(Replica.CATALOGUE);
+        GroupStateMachine closed = closedCatalogue;
+        if (open == null
+                || closed != null
+                        && closed.applied().index() > open.machine.applied().index()) {
+            return closed;
+        }
+        return open.machine;
     }
 
     @Override

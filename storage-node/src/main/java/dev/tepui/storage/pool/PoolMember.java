@@ -492,5 +492,6 @@ public final class PoolMember implements AutoCloseable {
         blocking.shutdownNow();
         readers.shutdownNow();
         searchers.shutdownNow();
+        stopped.closeFiles();
     }
 }

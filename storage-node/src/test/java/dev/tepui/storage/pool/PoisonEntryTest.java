@@ -124,11 +124,13 @@ class PoisonEntryTest {
     }
 
     @Test
-    void shouldNotRejectAnEntryThatAnEarlierProcessHasAcknowledged() {
+    void shouldNotRejectAnEntryThatAnEarlierProcessHasAcknowledged() throws IOException {
         write(0, put(POISON));
         until(() -> pool.nodes.stream().allMatch(node -> has(node, POISON)));
-        pool.nodes.forEach(Node::awaitReplicaCheck);
         pool.nodes.forEach(Node::kill);
+        for (Node node : pool.nodes) {
+            node.loseCommitMarks();
+        }
         pool.nodes.forEach(node -> node.crashes.poison = POISON);
         pool.nodes.forEach(Node::start);
 

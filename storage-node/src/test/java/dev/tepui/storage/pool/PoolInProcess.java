@@ -160,6 +160,11 @@ final class PoolInProcess implements AutoCloseable {
                     .until(() -> Files.readAllLines(marks).stream().anyMatch(line -> line.startsWith(mark)));
         }
 
+        /** As if the stopped member had crashed before it first recorded them. */
+        void loseCommitMarks() throws IOException {
+            Files.deleteIfExists(directory.raft().resolve("committed"));
+        }
+
         boolean isRunning() {
             return pool != null;
         }

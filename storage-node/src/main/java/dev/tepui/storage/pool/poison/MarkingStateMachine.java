@@ -4,15 +4,31 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.StoreException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * Leaves a {@link CrashMarker} for a batch that fails. A process that runs out of memory ends at once, so a batch is
  * also marked in advance if it was in the log at the start. A new entry costs nothing, and is marked at its second
  * crash.
- *
- * @param lastIndexAtStart the end of the log when the replica started
  */
-record MarkingStateMachine(StateMachine state, CrashMarker marker, long lastIndexAtStart) implements StateMachine {
+final class MarkingStateMachine implements StateMachine {
+
+    private final StateMachine state;
+    private final CrashMarker marker;
+    private final long lastIndexAtStart;
+    private final LongConsumer acknowledged;
+    private volatile long ledTerm;
+
+    /**
+     * @param lastIndexAtStart the end of the log when the replica started
+     * @param acknowledged receives the last index of each batch that the replica has applied as its proposer
+     */
+    MarkingStateMachine(StateMachine state, CrashMarker marker, long lastIndexAtStart, LongConsumer acknowledged) {
+        this.state = state;
+        this.marker = marker;
+        this.lastIndexAtStart = lastIndexAtStart;
+        this.acknowledged = acknowledged;
+    }
 
     @Override
     public List<byte[]> apply(List<Entry> entries) {
@@ -24,6 +40,9 @@ record MarkingStateMachine(StateMachine state, CrashMarker marker, long lastInde
             List<byte[]> replies = state.apply(entries);
             if (isReplay) {
                 marker.clear();
+            }
+            if (entries.getFirst().term() == ledTerm) {
+                acknowledged.accept(entries.get(replies.size() - 1).index());
             }
             return replies;
         } catch (StoreException ofTheDisk) {
@@ -42,6 +61,7 @@ record MarkingStateMachine(StateMachine state, CrashMarker marker, long lastInde
 
     @Override
     public void lead(long term) {
+        ledTerm = term;
         state.lead(term);
     }
 

@@ -32,6 +32,7 @@ public final class StoppedReplicas implements ReplicaStates {
     private final Store store;
     private final Path directory;
     private final EntryRecords records;
+    private final AcknowledgedIndexes acknowledged;
     private final Map<Integer, StateMachine> open = new ConcurrentHashMap<>();
 
     /** The entries that have failed in this process, by group. */
@@ -44,6 +45,7 @@ public final class StoppedReplicas implements ReplicaStates {
         this.store = store;
         this.directory = directory;
         this.records = new EntryRecords(directory.resolve("entries"));
+        this.acknowledged = new AcknowledgedIndexes(directory.resolve("acknowledged"));
     }
 
     /** The entries that stop groups on this member, by group. Does not block. */
@@ -67,7 +69,10 @@ public final class StoppedReplicas implements ReplicaStates {
         return entries().containsKey(group)
                 ? Optional.empty()
                 : Optional.of(new MarkingStateMachine(
-                        open.get(group), marker(group), log(group).lastIndex()));
+                        open.get(group),
+                        marker(group),
+                        log(group).lastIndex(),
+                        index -> acknowledged.record(group, index)));
     }
 
     private void examine(int group) {
@@ -127,9 +132,9 @@ public final class StoppedReplicas implements ReplicaStates {
             }
             // A replica reaches a later entry only through this one.
             boolean hasPassed = own != null && own.index() > entry.index();
-            return hasPassed || consensus.recovery().everApplied(entry.group()) >= entry.index()
-                    ? EntryState.APPLIED_EARLIER
-                    : EntryState.UNAPPLIED;
+            long everApplied =
+                    Math.max(consensus.recovery().everApplied(entry.group()), acknowledged.of(entry.group()));
+            return hasPassed || everApplied >= entry.index() ? EntryState.APPLIED_EARLIER : EntryState.UNAPPLIED;
         });
     }
 
@@ -183,6 +188,11 @@ public final class StoppedReplicas implements ReplicaStates {
     /** Empty if the member has no replica of the group, or has not opened it yet. */
     Optional<StateMachine> stateMachine(int group) {
         return Optional.ofNullable(open.get(group));
+    }
+
+    /** Call when no replica applies entries any more. */
+    public void closeFiles() {
+        acknowledged.close();
     }
 
     Path directory() {

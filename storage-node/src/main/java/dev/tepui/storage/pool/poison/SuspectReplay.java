@@ -40,7 +40,7 @@ record SuspectReplay(int group, StateMachine state, StoppedLog log, CrashMarker 
         if (!log.reaches(applied, committed)) {
             return false;
         }
-        log.replay(applied, index - 1, new MarkingStateMachine(state, marker, index)::applyAll);
+        log.replay(applied, index - 1, new MarkingStateMachine(state, marker, index, neverLeads -> {})::applyAll);
         return true;
     }
 
