@@ -59,6 +59,7 @@ public final class StandalonePool implements AutoCloseable {
     private final List<ChildProcess> processes = new ArrayList<>();
     private final Map<Member, FaultyDisk> disks = new HashMap<>();
     private Consumer<ChildProcess> onStart = process -> {};
+    private List<String> launcher = List.of();
     private Duration startUp;
 
     private StandalonePool(Path directory, int size, Function<List<String>, Map<String, String>> settings) {
@@ -128,6 +129,14 @@ public final class StandalonePool implements AutoCloseable {
                 members.get(index), member -> FaultyDisk.create(directory.resolve(member.name() + ".disk")));
     }
 
+    /**
+     * Gives each member that starts from now on an equal share of the CPU, as Kubernetes does for pods, if Linux has
+     * autogroups enabled. Otherwise one member's garbage collector competes with every thread of the others.
+     */
+    public void shareCpuEqually() {
+        launcher = List.of("setsid");
+    }
+
     /** The data directory of a member. */
     public Path dataDirectory(int index) {
         return directory.resolve(members.get(index).name());
@@ -166,7 +175,7 @@ public final class StandalonePool implements AutoCloseable {
         if (disks.containsKey(member)) {
             environment.putAll(disks.get(member).environment());
         }
-        ChildProcess process = ChildProcess.startJava(arguments, environment, directory, log(member));
+        ChildProcess process = ChildProcess.startJava(launcher, arguments, environment, directory, log(member));
         onStart.accept(process);
         return process;
     }

@@ -65,7 +65,13 @@ public final class ChildProcess {
     /** Like {@link #start}, but runs this JVM's {@code java} binary with the arguments. */
     public static ChildProcess startJava(
             List<String> arguments, Map<String, String> environment, Path directory, Path log) {
-        List<String> command = new ArrayList<>();
+        return startJava(List.of(), arguments, environment, directory, log);
+    }
+
+    /** Starts Java through a launcher, which must replace itself with its arguments. */
+    public static ChildProcess startJava(
+            List<String> launcher, List<String> arguments, Map<String, String> environment, Path directory, Path log) {
+        List<String> command = new ArrayList<>(launcher);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(arguments);
         return start(command, environment, directory, log);

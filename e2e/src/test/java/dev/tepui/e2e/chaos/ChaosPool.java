@@ -65,6 +65,7 @@ final class ChaosPool implements AutoCloseable {
         this.directory = directory;
         this.journal = journal;
         pool = StandalonePool.prepare(directory, MEMBERS.size(), addresses -> Map.of("TEPUI_ACCELERATOR", "true"));
+        pool.shareCpuEqually();
         volumes = new SmallVolumes("tepui-" + endpoint(0).getHost());
         disks = MEMBERS.stream().map(pool::attachFaultyDisk).toList();
         jvmOptions = new ArrayList<>(build.fastStartOptions());
