@@ -9,6 +9,7 @@ import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.task.Batches;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -210,8 +211,7 @@ final class LostPoolTakeover implements ArchiveTask {
         List<Backup> backups = Stream.concat(described, continuous)
                 .map(backup -> backup.storableIn(poolVersion))
                 .toList();
-        for (int from = 0; from < backups.size(); from += BACKUPS_AT_ONCE) {
-            List<Backup> some = backups.subList(from, Math.min(from + BACKUPS_AT_ONCE, backups.size()));
+        for (List<Backup> some : Batches.of(backups, BACKUPS_AT_ONCE)) {
             parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepBackups(some)));
         }
         return backups.size();

@@ -15,6 +15,7 @@ import dev.tepui.storage.pool.catalogue.ReplicationProgress;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
+import dev.tepui.storage.task.Batches;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -274,8 +275,7 @@ final class AntiEntropyRun {
 
     private void repeat(int group, List<StampedPlace> items) {
         List<Bytes> again = items.stream().map(StampedPlace::place).toList();
-        for (int from = 0; from < again.size(); from += ENTRY_ITEMS_MAX) {
-            List<Bytes> part = again.subList(from, Math.min(again.size(), from + ENTRY_ITEMS_MAX));
+        for (List<Bytes> part : Batches.of(again, ENTRY_ITEMS_MAX)) {
             parts.waiting().await(places.write(group, new Command.RepeatItems(table.number(), part)));
         }
     }

@@ -15,6 +15,7 @@ import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Batches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,8 +118,7 @@ public final class InboundItemRouter {
         CompletionStage<Tally> sum = CompletableFuture.completedFuture(Tally.NOTHING);
         for (Map.Entry<Integer, List<Integer>> part : byGroup.entrySet()) {
             List<Integer> all = part.getValue();
-            for (int from = 0; from < all.size(); from += ENTRY_ITEMS_MAX) {
-                List<Integer> its = all.subList(from, Math.min(all.size(), from + ENTRY_ITEMS_MAX));
+            for (List<Integer> its : Batches.of(all, ENTRY_ITEMS_MAX)) {
                 Command command = new Command.ReplicateItems(
                         table.number(),
                         its.stream().map(items::get).toList(),

@@ -24,6 +24,7 @@ import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.region.ReplicaErrors;
+import dev.tepui.storage.task.Batches;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -80,8 +81,7 @@ public final class TableStates {
         List<Table> listed = List.copyOf(tables);
         List<TableState> states = new ArrayList<>();
         CompletionStage<?> done = CompletableFuture.completedFuture(null);
-        for (int first = 0; first < listed.size(); first += TABLES_AT_ONCE) {
-            List<Table> some = listed.subList(first, Math.min(first + TABLES_AT_ONCE, listed.size()));
+        for (List<Table> some : Batches.of(listed, TABLES_AT_ONCE)) {
             done = done.thenCompose(before -> all(some, table -> of(table, null)))
                     .thenAccept(states::addAll);
         }

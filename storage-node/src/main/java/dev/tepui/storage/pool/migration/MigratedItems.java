@@ -17,6 +17,7 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Batches;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.key.KeyRules;
 import java.util.ArrayList;
@@ -141,8 +142,7 @@ final class MigratedItems {
                 .collect(Collectors.groupingBy(
                         index -> layout.groupOf(keys.get(index).hash())))
                 .forEach((group, all) -> {
-                    for (int from = 0; from < all.size(); from += READ_ITEMS_MAX) {
-                        List<Integer> part = all.subList(from, Math.min(all.size(), from + READ_ITEMS_MAX));
+                    for (List<Integer> part : Batches.of(all, READ_ITEMS_MAX)) {
                         reads.add(groups.read(
                                         group,
                                         new Read.GetItems(

@@ -130,7 +130,7 @@ public final class RaftConsensus implements Consensus {
 
     private BootstrappedLog emptiedLog(int group) {
         forget(group);
-        return new BootstrappedLog(store, snapshots(group), JRaftOptions.raft(settings));
+        return new BootstrappedLog(store, settings.snapshots(group), JRaftOptions.raft(settings));
     }
 
     @Override
@@ -165,7 +165,7 @@ public final class RaftConsensus implements Consensus {
         }
         OptionalInt known = identities.ofReplica(group);
         if (known.isEmpty()) {
-            new BootstrappedLog(store, snapshots(group), JRaftOptions.raft(settings))
+            new BootstrappedLog(store, settings.snapshots(group), JRaftOptions.raft(settings))
                     .write(bootstrap, identity.getAsInt());
         } else if (!known.equals(identity)) {
             throw new IllegalStateException("group " + group + " already has a replica that was not bootstrapped here");
@@ -254,7 +254,7 @@ public final class RaftConsensus implements Consensus {
         options.setServiceFactory(new GroupServices(logs, store, peers, exports(), sources));
         options.setLogUri("shared");
         options.setRaftMetaUri("shared");
-        options.setSnapshotUri(snapshots(spec.group()).toString());
+        options.setSnapshotUri(settings.snapshots(spec.group()).toString());
         return options;
     }
 
@@ -275,16 +275,12 @@ public final class RaftConsensus implements Consensus {
             throw new IllegalStateException(closed ? "Raft is stopped" : Replica.nameOf(group) + " is running");
         }
         try {
-            DirectoryTrees.delete(snapshots(group));
+            DirectoryTrees.delete(settings.snapshots(group));
         } catch (IOException e) {
-            throw new StoreException("cannot delete " + snapshots(group) + ": " + FailureText.of(e), e, true);
+            throw new StoreException("cannot delete " + settings.snapshots(group) + ": " + FailureText.of(e), e, true);
         }
         store.deleteGroup(group);
         recovery.forget(group);
-    }
-
-    private Path snapshots(int group) {
-        return settings.directory().resolve("snapshot").resolve(Integer.toString(group));
     }
 
     @Override

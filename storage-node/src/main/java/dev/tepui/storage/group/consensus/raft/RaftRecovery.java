@@ -102,8 +102,7 @@ final class RaftRecovery implements QuorumRecovery {
     @Override
     public StoppedLog log(int group) {
         return new RaftStoppedLog(
-                new LogReplay(parts.store(), group),
-                parts.settings().directory().resolve("snapshot").resolve(Integer.toString(group)));
+                new LogReplay(parts.store(), group), parts.settings().snapshots(group));
     }
 
     @Override

@@ -97,4 +97,9 @@ public record RaftSettings(
     public String address() {
         return host + ":" + port;
     }
+
+    /** The directory of a group's Raft snapshots. */
+    Path snapshots(int group) {
+        return directory.resolve("snapshot").resolve(Integer.toString(group));
+    }
 }

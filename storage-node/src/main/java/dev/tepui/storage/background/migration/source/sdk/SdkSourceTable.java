@@ -9,6 +9,7 @@ import dev.tepui.storage.background.migration.source.stream.StreamFollowers;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.task.Batches;
 import dev.tepui.storage.task.ExponentialBackoff;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -182,8 +183,7 @@ public final class SdkSourceTable implements SourceTable {
 
     /** Sends all requests. {@code send} returns those that the source has left unprocessed. */
     private static <T> void inBatches(String operation, List<T> all, int batchSize, UnaryOperator<List<T>> send) {
-        for (int from = 0; from < all.size(); from += batchSize) {
-            List<T> batch = all.subList(from, Math.min(all.size(), from + batchSize));
+        for (List<T> batch : Batches.of(all, batchSize)) {
             int stalled = 0;
             for (List<T> rest = send.apply(batch); !rest.isEmpty(); rest = send.apply(batch)) {
                 stalled = rest.size() < batch.size() ? 0 : stalled + 1;
