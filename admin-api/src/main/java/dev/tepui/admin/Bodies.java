@@ -15,6 +15,13 @@ public final class Bodies {
     /** The request {@code POST /v1/poison-entries/reject}; see {@link StoppedGroup#token}. */
     public record EntryRejection(String token) {}
 
+    /**
+     * The request {@code POST /v1/verify}. The member starts its scrub and the comparisons of the groups that it leads,
+     * except those that have been verified since this time, or whose requested pass is running. The operator retries it
+     * until everything has been verified, so the request need not survive a restart or a failover.
+     */
+    public record Verification(long sinceMillis) {}
+
     /** The response to {@code POST /v1/fences}. */
     public record FencingToken(long token) {}
 

@@ -24,6 +24,7 @@ import java.util.List;
  *     report it
  * @param regions the pools in other regions; null if there are none, or if the node's release does not report them
  * @param quorum the state needed to detect quorum loss; null if the node's release does not report it
+ * @param integrity the verification and repair of the node's data; null if its release does not report them
  * @param restrictions where users may use the node's credentials; null if its release does not report it
  * @param ready whether the node can serve requests: it is bootstrapped, and every local group has a known leader and is
  *     caught up
@@ -50,6 +51,7 @@ public record NodeStatus(
         Encryption encryption,
         List<Region> regions,
         QuorumState quorum,
+        IntegrityState integrity,
         List<Group> groups,
         Restrictions restrictions,
         List<String> notReady) {

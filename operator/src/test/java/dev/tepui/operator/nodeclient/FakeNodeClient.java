@@ -323,6 +323,7 @@ public final class FakeNodeClient implements NodeClient {
                 null,
                 null,
                 null,
+                null,
                 List.of(),
                 null,
                 null);
