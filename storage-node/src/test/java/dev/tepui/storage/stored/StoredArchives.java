@@ -10,6 +10,7 @@ import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -43,7 +44,7 @@ final class StoredArchives {
                     new ArchiveProgress(table.number(), archive, new Position(1, 0), MILLIS, MILLIS + 60_000, 1, 100);
             done(replicas.apply(group, new Command.NoteArchived(List.of(progress))));
         }
-        Command settle = new Command.SettleConsumers(table.number(), version);
+        CatalogueCommand settle = new Command.SettleConsumers(table.number(), version);
         assertThat(replicas.apply(Replica.CATALOGUE, Command.ofAll(layout, settle)))
                 .isInstanceOf(Reply.TableIs.class);
         Archive place = new Archive("pool", table.id(), archive, layout);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.command.Reply;
@@ -44,7 +45,7 @@ final class StoredRegions {
                     table.consumers().replicas().versioning());
             assertThat(replicas.apply(group, capture)).isEqualTo(new Reply.Done());
         }
-        Command settle = new Command.SettleConsumers(table.number(), version);
+        CatalogueCommand settle = new Command.SettleConsumers(table.number(), version);
         replicas.apply(Replica.CATALOGUE, Command.ofAll(replicas.layout(), settle));
         for (String id : List.of("from-here", "deleted-here")) {
             replicas.apply(replicas.groupOf(name, id), replicas.put(name, id));

@@ -27,15 +27,12 @@ import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
-import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -51,7 +48,6 @@ public final class GroupStateMachine implements StateMachine {
     private static final int EFFECTS_MAX_BYTES = 1 << 20;
 
     private static final long OWN_VECTOR_BYTES = 64 << 20;
-    private static final Catalogue NO_TABLES = new Catalogue(0, Collections.emptySortedMap());
 
     /** The hash range that the group owns unless its state specifies another. */
     private final Shard shard;
@@ -59,6 +55,7 @@ public final class GroupStateMachine implements StateMachine {
     private final Store store;
     private final LargeItemPermits permits;
     private final GroupVectors vectors;
+    private final PublishedCatalogue catalogue;
     private final RecentWrites recentWrites = new RecentWrites();
     private final UnappliedWrites unappliedWrites = new UnappliedWrites();
     private final WrittenHashes writtenHashes = new WrittenHashes();
@@ -84,8 +81,6 @@ public final class GroupStateMachine implements StateMachine {
 
     private volatile Consumer<PendingBootstrap> splitListener = bootstrap -> {};
     private volatile IntConsumer changeListener = table -> {};
-    private final List<Consumer<Catalogue>> listeners = new ArrayList<>();
-    private volatile Catalogue catalogue;
 
     private final class Contents implements GroupVectors.Contents {
         @Override
@@ -128,7 +123,10 @@ public final class GroupStateMachine implements StateMachine {
         cached = new CachedState(store, shard.group());
         imports = store.get(Family.META, StoreLayout.importing(shard.group())) == null ? 0 : 1;
         applied = hasCompleteState() ? AppliedPosition.of(store, shard.group()) : AppliedPosition.START;
-        catalogue = hasCompleteState() ? loadCatalogue() : NO_TABLES;
+        catalogue = new PublishedCatalogue(shard, store);
+        if (hasCompleteState()) {
+            catalogue.loadAll();
+        }
         recentWrites.reset(applied.index());
     }
 
@@ -168,10 +166,12 @@ public final class GroupStateMachine implements StateMachine {
                     save(overlay, last);
                     overlay = new Overlay(cached);
                 }
-                if (request.command() instanceof Command.SplitGroup split && !shard.isCatalogue()) {
-                    replies.add(CommandCodec.encode(split(split, request.atMillis(), position, overlay)));
-                } else if (request.command() instanceof Command.PrepareSplit prepare && !shard.isCatalogue()) {
-                    replies.add(CommandCodec.encode(prepareSplit(prepare)));
+                if (request.command() instanceof Command.OfParent step && !shard.isCatalogue()) {
+                    Reply reply = switch (step) {
+                        case Command.PrepareSplit prepare -> prepareSplit(prepare);
+                        case Command.SplitGroup split -> split(split, request.atMillis(), position, overlay);
+                    };
+                    replies.add(CommandCodec.encode(reply));
                 } else {
                     PointView before = new PermittedView(overlay, use, itemSizes);
                     Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), before);
@@ -209,7 +209,7 @@ public final class GroupStateMachine implements StateMachine {
             splitCopy.written(batch);
         }
         if (overlay.touches(Family.CATALOGUE)) {
-            publish(catalogueAfter(overlay.keys(Family.CATALOGUE)));
+            catalogue.load(overlay.keys(Family.CATALOGUE));
         }
         // Set after the catalogue is published, because a thread that waited for this position reads the catalogue
         // next.
@@ -362,7 +362,7 @@ public final class GroupStateMachine implements StateMachine {
 
         rules = rules(HashOwnership.of(store, shard));
         cached = new CachedState(store, shard.group());
-        publish(loadCatalogue());
+        catalogue.loadAll();
         recentWrites.reset(manifest.position().index());
         applied = manifest.position();
         // Again, because another thread may have loaded vectors in the meantime.
@@ -449,15 +449,12 @@ public final class GroupStateMachine implements StateMachine {
 
     /** The pool's tables as of the last applied change; empty on data groups. */
     public Catalogue catalogue() {
-        return catalogue;
+        return catalogue.get();
     }
 
     /** Passes the catalogue to {@code listener} now and after every change, in order. The listener must not block. */
     public void listen(Consumer<Catalogue> listener) {
-        synchronized (listeners) {
-            listeners.add(listener);
-            listener.accept(catalogue);
-        }
+        catalogue.listen(listener);
     }
 
     /**
@@ -474,24 +471,5 @@ public final class GroupStateMachine implements StateMachine {
      */
     public void onSplit(Consumer<PendingBootstrap> listener) {
         splitListener = listener;
-    }
-
-    private void publish(Catalogue changed) {
-        synchronized (listeners) {
-            catalogue = changed;
-            listeners.forEach(listener -> listener.accept(changed));
-        }
-    }
-
-    private Catalogue loadCatalogue() {
-        if (!shard.isCatalogue()) {
-            return NO_TABLES;
-        }
-        return new CatalogueRecords(shard.group()).load(store);
-    }
-
-    /** Reads only the changed records, because a pool may have thousands of tables and backups. */
-    private Catalogue catalogueAfter(Set<Bytes> changed) {
-        return shard.isCatalogue() ? new CatalogueRecords(shard.group()).load(catalogue, changed, store) : NO_TABLES;
     }
 }

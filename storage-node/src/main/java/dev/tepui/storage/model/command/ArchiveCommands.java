@@ -9,7 +9,7 @@ import java.util.List;
 /** Declares the {@link Command}s that record archiving progress and load restored items in a data group. */
 public sealed interface ArchiveCommands permits Command {
     /** A data group command for archiving or restoring tables. */
-    sealed interface OfArchiving extends Command {}
+    sealed interface OfArchiving extends DataCommand {}
 
     /**
      * Advances the group time, which never decreases. All later log entries count as later than it.

@@ -10,7 +10,7 @@ import java.util.List;
 /** Declares the {@link Command}s that manage backups and jobs in the catalogue. */
 public sealed interface BackupCommands permits Command {
     /** A catalogue command for backups and jobs. */
-    sealed interface OfBackups extends Command {}
+    sealed interface OfBackups extends CatalogueCommand {}
 
     /**
      * Starts archiving a table for a new backup. Returns {@code Reply.BackupIs}, or is rejected.

@@ -54,8 +54,7 @@ final class CatalogueCommandCodec {
             case DECLARE_TABLE -> getDeclaration(in);
             case BEGIN_DELETE_TABLE -> new Command.BeginDeleteTable(in.getString(), in.getOptionalString());
             case REMOVE_TABLE -> new Command.RemoveTable(in.getInt());
-            case IF_TABLE_IS ->
-                new Command.IfTableIs(in.getString(), in.getString(), CommandCodec.get(CommandKind.get(in), in));
+            case IF_TABLE_IS -> new Command.IfTableIs(in.getString(), in.getString(), CommandCodec.getWrapped(in));
             case LOOK_AT_TABLE -> new Command.DescribeTable(in.getString());
             case CHANGE_TABLE -> new Command.ChangeTable(in.getString(), TableCodec.getChange(in), in.getLong());
             case SETTLE_CONSUMERS -> new Command.SettleConsumers(in.getInt(), in.getVarint());

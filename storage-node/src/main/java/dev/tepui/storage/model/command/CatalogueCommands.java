@@ -12,7 +12,7 @@ import java.util.List;
 /** Declares the {@link Command}s that create, change and delete tables in the catalogue. */
 public sealed interface CatalogueCommands permits Command {
     /** A command for the catalogue's tables. */
-    sealed interface OfCatalogue extends Command {}
+    sealed interface OfCatalogue extends CatalogueCommand {}
 
     /**
      * Catalogue: creates a table, or changes its options. {@code id} and {@code nowMillis} are used for a new table. If
@@ -74,7 +74,7 @@ public sealed interface CatalogueCommands permits Command {
     /**
      * Catalogue: applies a command if the table with this name has this ID; otherwise it is rejected with NOT_FOUND.
      */
-    record IfTableIs(String name, String id, Command command) implements OfCatalogue {}
+    record IfTableIs(String name, String id, CatalogueCommand command) implements OfCatalogue {}
 
     /** Catalogue: removes a table whose items have been deleted from every group. */
     record RemoveTable(int table) implements OfCatalogue {}

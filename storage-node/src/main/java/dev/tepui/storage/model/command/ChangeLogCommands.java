@@ -9,7 +9,7 @@ import java.util.List;
 /** Declares the {@link Command}s that manage a table's change log in a data group, feed its indexes and drop it. */
 public sealed interface ChangeLogCommands permits Command {
     /** A command for the change log and its consumers. */
-    sealed interface OfChangeLog extends Command {}
+    sealed interface OfChangeLog extends DataCommand {}
 
     /**
      * Deletes this group's data of a table and its local secondary indexes, and rejects all later writes to it.

@@ -9,8 +9,9 @@ import dev.tepui.storage.model.pool.GroupLayout;
  * itself and the group's state.
  *
  * <p>The commands are declared by subject in the interfaces that this one extends. It inherits them as member types, so
- * callers write {@code Command.PutItem}. A new command needs a record there, a {@link CommandKind} and a case in the
- * codec of its subject.
+ * callers write {@code Command.PutItem}. A new command needs a record there, which is a {@link DataCommand} or a
+ * {@link CatalogueCommand}, and a {@link CommandKind}. The compiler then requires a case in the codec, the dispatch and
+ * the {@code UpgradeGate}.
  */
 public sealed interface Command
         extends ItemCommands,
@@ -26,24 +27,15 @@ public sealed interface Command
                 RestoreCommands,
                 RegionCommands,
                 MigrationCommands
-        permits ItemCommands.OfItem,
-                ItemCommands.WriteItems,
-                ItemCommands.BulkPutItems,
-                TransactionCommands.OfTransaction,
-                ChangeLogCommands.OfChangeLog,
-                ExpiryCommands.OfExpiry,
-                CatalogueCommands.OfCatalogue,
-                PoolCommands.OfPool,
+        permits DataCommand,
+                CatalogueCommand,
                 SplitCommands.OfSplitting,
                 RecoveryCommands.OfRecovery,
-                ArchiveCommands.OfArchiving,
-                BackupCommands.OfBackups,
                 RestoreCommands.OfRestore,
-                RegionCommands.OfRegions,
-                RegionCommands.OfJoining,
                 MigrationCommands.OfMigration {
+
     /** Prepares a report about all groups of a layout for the catalogue, wrapping it if necessary. */
-    static Command ofAll(GroupLayout layout, Command command) {
+    static CatalogueCommand ofAll(GroupLayout layout, CatalogueCommand command) {
         return layout.splits().isEmpty() ? command : new OfAllGroups(layout.count(), command);
     }
 

@@ -89,7 +89,7 @@ public final class CommandCodec {
         return switch (kind) {
             case PUT_ITEM, DELETE_ITEM, UPDATE_ITEM, CHECK_ITEM, SERVICE_RULES, BOUNDED_RULES ->
                 ItemCommandCodec.get(kind, in);
-            case WRITE_ITEMS -> new Command.WriteItems(TransactionCodec.getActions(in));
+            case WRITE_ITEMS -> new Command.WriteItems(ItemCommandCodec.getAll(in));
             case PREPARE_TRANSACTION,
                     COMMIT_TRANSACTION,
                     FINISH_TRANSACTION,
@@ -154,6 +154,15 @@ public final class CommandCodec {
                 PoolCommandCodec.get(kind, in);
             case ATTEMPT, FENCED_ATTEMPT -> throw kind.unexpected("command");
         };
+    }
+
+    /** Decodes the command inside another catalogue command. */
+    static CatalogueCommand getWrapped(BinaryReader in) {
+        CommandKind kind = CommandKind.get(in);
+        if (get(kind, in) instanceof CatalogueCommand command) {
+            return command;
+        }
+        throw kind.unexpected("catalogue command");
     }
 
     /** Encodes the reply of a state machine. */

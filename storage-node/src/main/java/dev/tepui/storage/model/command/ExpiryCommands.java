@@ -7,7 +7,7 @@ import java.util.List;
 /** Declares the {@link Command}s that index and delete expired items in a data group. */
 public sealed interface ExpiryCommands permits Command {
     /** A command for the expiry of items. */
-    sealed interface OfExpiry extends Command {}
+    sealed interface OfExpiry extends DataCommand {}
 
     /**
      * Sets a table's TTL attribute. From now on the group tracks when the table's items expire.

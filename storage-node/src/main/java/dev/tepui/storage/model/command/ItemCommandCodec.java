@@ -40,6 +40,10 @@ final class ItemCommandCodec {
         out.putList(commands, command -> put(out, command));
     }
 
+    static List<Command.OfItem> getAll(BinaryReader in) {
+        return in.getList(source -> get(CommandKind.get(source), source));
+    }
+
     /** Decodes a command whose kind has already been read. */
     static Command.OfItem get(CommandKind kind, BinaryReader in) {
         return switch (kind) {

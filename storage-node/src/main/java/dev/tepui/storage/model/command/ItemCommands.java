@@ -9,7 +9,7 @@ import java.util.List;
 /** Declares the {@link Command}s that write single items. */
 public sealed interface ItemCommands permits Command {
     /** An operation on one item, either as a request of its own or as an action of a transaction. */
-    sealed interface OfItem extends Command {
+    sealed interface OfItem extends DataCommand {
         /** The target item and the write's condition. */
         ItemWrite write();
     }
@@ -35,7 +35,7 @@ public sealed interface ItemCommands permits Command {
      *
      * @param writes writes of this group's items, each of a different item
      */
-    record WriteItems(List<OfItem> writes) implements Command {}
+    record WriteItems(List<OfItem> writes) implements DataCommand {}
 
     /**
      * Records of a bulk put, applied in order like client writes. Returns {@code Reply.BulkWritten}. From pool version
@@ -45,7 +45,7 @@ public sealed interface ItemCommands permits Command {
      * @param globalIndexes the global secondary and vector indexes whose usage the reply reports
      * @param origin lets the group skip the records that it has written before; null before pool version 13
      */
-    record BulkPutItems(List<PutItem> puts, List<IndexSchema> globalIndexes, BulkOrigin origin) implements Command {
+    record BulkPutItems(List<PutItem> puts, List<IndexSchema> globalIndexes, BulkOrigin origin) implements DataCommand {
         /** The puts as writes of items. */
         public List<OfItem> writes() {
             return Collections.unmodifiableList(puts);

@@ -14,10 +14,10 @@ public sealed interface MigrationCommands permits Command {
     sealed interface OfMigration extends Command {}
 
     /** One for a data group. */
-    sealed interface OfMigratedItems extends OfMigration {}
+    sealed interface OfMigratedItems extends OfMigration, DataCommand {}
 
     /** One for the catalogue. */
-    sealed interface OfMigrationState extends OfMigration {}
+    sealed interface OfMigrationState extends OfMigration, CatalogueCommand {}
 
     /**
      * Data group: applies {@code capture} and installs a gate, in one entry and under the capture's version. A bare

@@ -8,7 +8,7 @@ import dev.tepui.storage.model.table.SweepSettings;
 /** Declares the {@link Command}s that change the pool's settings, version and placement in the catalogue. */
 public sealed interface PoolCommands permits Command {
     /** A command for the pool's settings and placement. */
-    sealed interface OfPool extends Command {}
+    sealed interface OfPool extends CatalogueCommand {}
 
     /** Catalogue: sets how expired items are deleted. */
     record SetSweeps(SweepSettings sweeps) implements OfPool {}

@@ -99,7 +99,7 @@ public final class ReadCodec {
             case GET_UNCHANGED -> new Read.GetUnchanged(in.getList(ItemCommandCodec::getKey), in.getVarint());
             case GET_TRANSACTIONS -> new Read.GetTransactions(CommandCodec.getCount(in));
             case TRY_TRANSACTION ->
-                new Read.TryTransaction(TransactionCodec.getTransaction(in), TransactionCodec.getActions(in));
+                new Read.TryTransaction(TransactionCodec.getTransaction(in), ItemCommandCodec.getAll(in));
             case GET_TOKEN -> new Read.GetToken(TransactionCodec.getToken(in));
             case TRY_TOKEN -> new Read.TryToken(TransactionCodec.getToken(in), in.getInt());
             case GET_RANGE -> getRange(in);

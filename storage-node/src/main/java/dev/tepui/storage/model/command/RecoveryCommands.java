@@ -13,12 +13,12 @@ public sealed interface RecoveryCommands permits Command {
      *
      * @param numbers as in {@code DropTable}
      */
-    record ReopenTable(int table, int numbers, List<String> captures) implements OfRecovery {}
+    record ReopenTable(int table, int numbers, List<String> captures) implements OfRecovery, DataCommand {}
 
     /**
      * Catalogue: completes the forced recovery of an epoch, once: {@code Reply.Done}.
      *
      * @param droppedTables the numbers of tables that some group has dropped
      */
-    record FinishRecovery(long epoch, List<Integer> droppedTables) implements OfRecovery {}
+    record FinishRecovery(long epoch, List<Integer> droppedTables) implements OfRecovery, CatalogueCommand {}
 }

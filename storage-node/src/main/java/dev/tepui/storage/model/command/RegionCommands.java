@@ -11,7 +11,7 @@ import java.util.List;
 /** Declares the {@link Command}s that join regions and replicate the items of global tables. */
 public sealed interface RegionCommands permits Command {
     /** A data group's command for a global table. It is rejected unless the table has {@link VersioningSettings}. */
-    sealed interface OfRegions extends Command {}
+    sealed interface OfRegions extends DataCommand {}
 
     /**
      * Applies item versions from another region; the last writer wins. Returns {@code Reply.Replicated}. Idempotent.
@@ -58,7 +58,7 @@ public sealed interface RegionCommands permits Command {
     record ForgetStamps(int table, List<Bytes> places, long beforeMillis) implements OfRegions {}
 
     /** A catalogue command for the replicas of a global table. */
-    sealed interface OfJoining extends Command {}
+    sealed interface OfJoining extends CatalogueCommand {}
 
     /**
      * Allocates a table number for a table's version timestamps, unless it has one, so that its groups start to assign

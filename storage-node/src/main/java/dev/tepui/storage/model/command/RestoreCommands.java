@@ -20,13 +20,13 @@ public sealed interface RestoreCommands permits Command {
      * @param job loads its items; null if another region sends them
      */
     record StageRestore(int table, String id, Generation.Restore restore, Job job, long nowMillis)
-            implements OfRestore {}
+            implements OfRestore, CatalogueCommand {}
 
     /**
      * Catalogue: advances a hidden generation. Responds with {@code Reply.Done}, or rejects the command with
      * RESOURCE_IN_USE if the generation is not in the state that the action needs.
      */
-    record AdvanceRestore(int table, RestoreAction action, long nowMillis) implements OfRestore {}
+    record AdvanceRestore(int table, RestoreAction action, long nowMillis) implements OfRestore, CatalogueCommand {}
 
     /** What {@link AdvanceRestore} does. */
     enum RestoreAction {
@@ -51,7 +51,7 @@ public sealed interface RestoreCommands permits Command {
     }
 
     /** Catalogue: sets the sinks to which a replaced generation still delivers. Responds as {@link AdvanceRestore}. */
-    record SetReplacedSinks(int table, List<StreamSink> sinks) implements OfRestore {}
+    record SetReplacedSinks(int table, List<StreamSink> sinks) implements OfRestore, CatalogueCommand {}
 
     /**
      * Data group: from now on responds to reads and writes of a table's items as if it were dropped, but keeps the
@@ -59,5 +59,5 @@ public sealed interface RestoreCommands permits Command {
      *
      * @param numbers as in {@link Command.DropTable}
      */
-    record SealTable(int table, int numbers) implements OfRestore {}
+    record SealTable(int table, int numbers) implements OfRestore, DataCommand {}
 }

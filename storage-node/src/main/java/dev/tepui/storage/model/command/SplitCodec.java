@@ -42,8 +42,7 @@ final class SplitCodec {
             case FINISH_SPLIT ->
                 new Command.FinishSplit(
                         new GroupLayout.Split(in.getInt(), in.getInt(), in.getShort(), in.getVarint(), in.getVarint()));
-            case OF_ALL_GROUPS ->
-                new Command.OfAllGroups(CommandCodec.getCount(in), CommandCodec.get(CommandKind.get(in), in));
+            case OF_ALL_GROUPS -> new Command.OfAllGroups(CommandCodec.getCount(in), CommandCodec.getWrapped(in));
             default -> throw kind.unexpected("command");
         };
     }

@@ -47,7 +47,7 @@ public final class TransactionCodec {
         return switch (kind) {
             case PREPARE_TRANSACTION -> getPrepare(in);
             case TRANSACTION_TIME -> getAfter(in.getVarint(), in);
-            case COMMIT_TRANSACTION -> new Command.CommitTransaction(getTransaction(in), getActions(in));
+            case COMMIT_TRANSACTION -> new Command.CommitTransaction(getTransaction(in), ItemCommandCodec.getAll(in));
             case CANCEL_TRANSACTION -> new Command.CancelTransaction(getId(in));
             case FINISH_TRANSACTION -> new Command.FinishTransaction(getId(in), in.getBoolean());
             case FORGET_TRANSACTIONS -> new Command.ForgetTransactions(in.getList(TransactionCodec::getId));
@@ -61,7 +61,8 @@ public final class TransactionCodec {
     private static Command.OfTransaction getAfter(long afterMillis, BinaryReader in) {
         CommandKind kind = CommandKind.get(in);
         return switch (kind) {
-            case COMMIT_TRANSACTION -> new Command.CommitTransaction(getTransaction(in), getActions(in), afterMillis);
+            case COMMIT_TRANSACTION ->
+                new Command.CommitTransaction(getTransaction(in), ItemCommandCodec.getAll(in), afterMillis);
             case FINISH_TRANSACTION -> new Command.FinishTransaction(getId(in), in.getBoolean(), afterMillis);
             default -> throw kind.unexpected("transaction command with a timestamp");
         };
@@ -74,7 +75,7 @@ public final class TransactionCodec {
 
     /** The inverse of {@link #putPrepare}. */
     public static Command.PrepareTransaction getPrepare(BinaryReader in) {
-        return new Command.PrepareTransaction(getTransaction(in), getActions(in));
+        return new Command.PrepareTransaction(getTransaction(in), ItemCommandCodec.getAll(in));
     }
 
     static void putPart(BinaryWriter out, Transaction transaction, List<Command.OfItem> actions) {
@@ -91,10 +92,6 @@ public final class TransactionCodec {
     static Transaction getTransaction(BinaryReader in) {
         return new Transaction(
                 getId(in), in.getInt(), getGroups(in), in.getVarint(), in.getBoolean() ? getToken(in) : null);
-    }
-
-    static List<Command.OfItem> getActions(BinaryReader in) {
-        return in.getList(source -> ItemCommandCodec.get(CommandKind.get(source), source));
     }
 
     static BinaryWriter putToken(BinaryWriter out, Transaction.Token token) {

@@ -6,7 +6,7 @@ import java.util.UUID;
 /** Declares the {@link Command}s that prepare, decide and finish transactions. */
 public sealed interface TransactionCommands permits Command {
     /** A command of the transaction protocol. */
-    sealed interface OfTransaction extends Command {}
+    sealed interface OfTransaction extends DataCommand {}
 
     /**
      * Prepares the part of a participant that is not the coordinator. If all actions can succeed, their items are

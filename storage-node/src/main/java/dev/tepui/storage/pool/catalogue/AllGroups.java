@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -66,7 +67,7 @@ public record AllGroups(Groups groups, GroupLayout layout) {
      * Reports the groups' common result to the catalogue. Completes with false if the set of groups has changed or may
      * have.
      */
-    public CompletionStage<Boolean> report(Command command) {
+    public CompletionStage<Boolean> report(CatalogueCommand command) {
         return groups.write(Replica.CATALOGUE, Command.ofAll(layout, command))
                 .thenApply(reply -> !(reply instanceof Reply.Rejected(var kind, var message))
                         || kind != Reply.Rejected.Kind.RESOURCE_IN_USE);

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
@@ -25,7 +26,7 @@ record InPlaceRestores(
         Groups groups,
         Tables tables,
         ReplicatedTables.Identity identity,
-        Function<Command, CompletionStage<Reply>> write) {
+        Function<CatalogueCommand, CompletionStage<Reply>> write) {
 
     /** Stages a restore from {@code source}. A staged restore from another source is discarded. */
     CompletionStage<Reply> begin(String name, String tableId, RestoreSource source) {

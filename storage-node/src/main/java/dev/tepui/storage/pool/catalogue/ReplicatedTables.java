@@ -4,6 +4,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
@@ -337,7 +338,7 @@ public final class ReplicatedTables implements Tables {
                 new Command.ChangeTable(name, wanted, identity.epochMillis().getAsLong()));
     }
 
-    private CompletionStage<Reply> writeUnless(CompletionStage<Reply.Rejected> rejection, Command command) {
+    private CompletionStage<Reply> writeUnless(CompletionStage<Reply.Rejected> rejection, CatalogueCommand command) {
         return rejection.thenCompose(
                 found -> found == null ? write(command) : CompletableFuture.completedFuture(found));
     }
@@ -345,7 +346,7 @@ public final class ReplicatedTables implements Tables {
     /**
      * Rejects commands that a member with an older version cannot decode, because that member would stop at the entry.
      */
-    private CompletionStage<Reply> write(Command command) {
+    private CompletionStage<Reply> write(CatalogueCommand command) {
         Reply.Rejected rejection = UpgradeGate.rejection(command, current().poolVersion());
         if (rejection != null) {
             return CompletableFuture.completedFuture(rejection);

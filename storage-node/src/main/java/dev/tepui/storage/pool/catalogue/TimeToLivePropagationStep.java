@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.catalogue;
 
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -37,7 +38,7 @@ public record TimeToLivePropagationStep(Groups groups) implements TableStep {
                 // Not all items have been scanned yet.
                 return CompletableFuture.completedFuture(false);
             }
-            Command settle = new Command.SettleTimeToLive(
+            CatalogueCommand settle = new Command.SettleTimeToLive(
                     table.number(), table.timeToLive().version());
             return all.report(settle);
         });

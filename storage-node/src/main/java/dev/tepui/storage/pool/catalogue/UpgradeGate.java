@@ -1,6 +1,8 @@
 package dev.tepui.storage.pool.catalogue;
 
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.DataCommand;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.migration.Migration;
@@ -17,14 +19,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Rejects catalogue commands that members of an older version cannot decode during a rolling upgrade, because such a
- * member would stop at the entry. Pure.
+ * Rejects commands that members of an older version cannot decode during a rolling upgrade, because such a member would
+ * stop at the entry. Changes of tables pass through it. Other proposers check the pool version themselves, and the
+ * simulation tests all their proposals against this class. Pure.
+ *
+ * <p>The switches name every record, so that a new command does not compile until it has a pool version.
  */
-final class UpgradeGate {
+public final class UpgradeGate {
     private UpgradeGate() {}
 
     /** Returns why a command is not allowed at the given pool version, or null if all members can decode it. */
-    static Reply.Rejected rejection(Command command, int poolVersion) {
+    public static Reply.Rejected rejection(Command command, int poolVersion) {
         return Stream.of(PoolFeature.values())
                 .filter(feature -> !feature.isIn(poolVersion) && uses(command, feature))
                 .max(Comparator.comparingInt(PoolFeature::since))
@@ -51,12 +56,139 @@ final class UpgradeGate {
 
     private static boolean uses(Command command, PoolFeature feature) {
         return switch (command) {
+            case CatalogueCommand ofCatalogue -> catalogueCommandUses(ofCatalogue, feature);
+            case DataCommand ofData -> dataCommandUses(ofData, feature);
+        };
+    }
+
+    private static boolean catalogueCommandUses(CatalogueCommand command, PoolFeature feature) {
+        return switch (command) {
+            case Command.SettleConsumers ignored -> false;
+            case Command.SettleTimeToLive ignored -> false;
+            case Command.FinishIndex ignored -> false;
+            case Command.ForgetStreams ignored -> false;
+            case Command.BeginDeleteTable ignored -> false;
+            case Command.RemoveTable ignored -> false;
+            case Command.SetSweeps ignored -> false;
+            case Command.PlacePool ignored -> false;
+            case Command.MoveGroup ignored -> false;
+            case Command.NoteArrival ignored -> false;
+            case Command.RaiseVersion ignored -> false;
             case Command.DeclareTable declare -> declarationUses(declare, feature);
-            case Command.DeclareScaledTable declare -> uses(declare.table(), feature);
+            case Command.DeclareScaledTable declare ->
+                feature == PoolFeature.TABLE_AUTOSCALING || uses(declare.table(), feature);
             case Command.ChangeTable change -> changeUses(change.change(), feature);
-            case Command.OfBackups ignored when feature == PoolFeature.BACKUPS -> true;
-            case Command.BeginJob(var job, var table) when table != null -> uses(table, feature);
-            default -> false;
+            case Command.IfTableIs pinned -> feature == PoolFeature.FENCES || uses(pinned.command(), feature);
+            case Command.OfAllGroups report -> feature == PoolFeature.SPLITS || uses(report.command(), feature);
+            case Command.OfBackups ofBackups -> feature == PoolFeature.BACKUPS || backupCommandUses(ofBackups, feature);
+            case Command.DescribeTable ignored -> feature == PoolFeature.RETRY_DEDUPLICATION;
+            case Command.BeginSplit ignored -> feature == PoolFeature.SPLITS;
+            case Command.FinishSplit ignored -> feature == PoolFeature.SPLITS;
+            case Command.SetQuotas ignored -> feature == PoolFeature.QUOTAS;
+            case Command.ReplaceTarget ignored -> feature == PoolFeature.TABLE_AUTOSCALING;
+            case Command.BeginStamps ignored -> feature == PoolFeature.GLOBAL_TABLES;
+            case Command.ReplaceReplicas ignored -> feature == PoolFeature.GLOBAL_TABLES;
+            case Command.KeepAttributeList ignored -> feature == PoolFeature.DAX;
+            case Command.FinishRecovery ignored -> feature == PoolFeature.FORCED_RECOVERY;
+            case Command.ReplaceTakeover ignored -> feature == PoolFeature.DISASTER_RECOVERY;
+            case Command.StageRestore ignored -> feature == PoolFeature.RESTORE_IN_PLACE;
+            case Command.AdvanceRestore ignored -> feature == PoolFeature.RESTORE_IN_PLACE;
+            case Command.SetReplacedSinks ignored -> feature == PoolFeature.RESTORE_IN_PLACE;
+            case Command.CheckpointMigration ignored -> feature == PoolFeature.MIGRATION;
+            case Command.AdvanceMigration advance -> feature == featureOf(advance.action());
+        };
+    }
+
+    private static PoolFeature featureOf(Command.MigrationAction action) {
+        return switch (action) {
+            case CLAIM, CUT_OVER, FINISH_ROLLBACK, BEGIN, ABANDON, RESUME, HALT, FORGET -> PoolFeature.MIGRATION;
+            case CUT_OVER_WITH_MARKS -> PoolFeature.CUTOVER_TRACKING;
+            case END -> PoolFeature.DEFERRED_MIGRATION_END;
+        };
+    }
+
+    private static boolean backupCommandUses(Command.OfBackups command, PoolFeature feature) {
+        return switch (command) {
+            case Command.BeginBackup ignored -> false;
+            case Command.KeepBackups ignored -> false;
+            case Command.RemoveBackup ignored -> false;
+            case Command.RestartBackups ignored -> false;
+            case Command.FinishPart ignored -> false;
+            case Command.FinishJob ignored -> false;
+            case Command.HoldUpJob ignored -> false;
+            case Command.ForgetJobs ignored -> false;
+            case Command.BeginJob begin -> begin.table() != null && uses(begin.table(), feature);
+            case Command.FinishBackup finish ->
+                feature == PoolFeature.ARCHIVE_BOUNDS && !finish.ends().isEmpty();
+            case Command.NoteCrash ignored -> feature == PoolFeature.CRASH_COUNTS;
+            case Command.BeginBulkPut ignored -> feature == PoolFeature.BULK_PUTS;
+            case Command.RecordBulkInput ignored -> feature == PoolFeature.BULK_PUTS;
+            case Command.ClaimBulkPart ignored -> feature == PoolFeature.BULK_PUTS;
+            case Command.CheckpointBulkPart ignored -> feature == PoolFeature.BULK_PUTS;
+            case Command.StopBulkPut ignored -> feature == PoolFeature.BULK_PUTS;
+            case Command.MarkBackup ignored -> feature == PoolFeature.DAMAGED_BACKUPS;
+        };
+    }
+
+    private static boolean dataCommandUses(DataCommand command, PoolFeature feature) {
+        return switch (command) {
+            case Command.CancelTransaction ignored -> false;
+            case Command.ForgetTransactions ignored -> false;
+            case Command.ClaimTokens ignored -> false;
+            case Command.DropTable ignored -> false;
+            case Command.TrimChanges ignored -> false;
+            case Command.PassChanges ignored -> false;
+            case Command.NoteFailure ignored -> false;
+            case Command.ChangeIndex ignored -> false;
+            case Command.SetTimeToLive ignored -> false;
+            case Command.DeleteExpired ignored -> false;
+            case Command.PutItem put -> writeUses(put, feature);
+            case Command.DeleteItem delete -> writeUses(delete, feature);
+            case Command.UpdateItem update -> writeUses(update, feature);
+            case Command.CheckItem check -> writeUses(check, feature);
+            case Command.WriteItems batch ->
+                feature == PoolFeature.MULTI_ITEM_WRITES || anyUses(batch.writes(), feature);
+            case Command.PrepareTransaction prepare -> anyUses(prepare.actions(), feature);
+            case Command.CommitTransaction commit ->
+                feature == PoolFeature.BACKUPS && commit.afterMillis() != 0 || anyUses(commit.actions(), feature);
+            case Command.FinishTransaction finish -> feature == PoolFeature.BACKUPS && finish.afterMillis() != 0;
+            case Command.MarkTime ignored -> feature == PoolFeature.BACKUPS;
+            case Command.NoteArchived ignored -> feature == PoolFeature.BACKUPS;
+            case Command.LoadItems ignored -> feature == PoolFeature.BACKUPS;
+            case Command.SplitGroup ignored -> feature == PoolFeature.SPLITS;
+            case Command.IndexExpiries index -> feature == PoolFeature.SPLITS && index.after() != null;
+            case Command.CaptureTable capture -> feature == PoolFeature.GLOBAL_TABLES && capture.stamping() != null;
+            case Command.RepeatItems ignored -> feature == PoolFeature.GLOBAL_TABLES;
+            case Command.Resend ignored -> feature == PoolFeature.GLOBAL_TABLES;
+            case Command.ForgetStamps ignored -> feature == PoolFeature.GLOBAL_TABLES;
+            case Command.ReplicateItems replicate ->
+                feature == PoolFeature.GLOBAL_TABLES
+                        || feature == PoolFeature.LOCAL_SINKS
+                                && replicate.items().stream().anyMatch(item -> item.origin() != null);
+            case Command.NoteGaps ignored -> feature == PoolFeature.ARCHIVE_BOUNDS;
+            case Command.ReopenTable ignored -> feature == PoolFeature.FORCED_RECOVERY;
+            case Command.SealTable ignored -> feature == PoolFeature.RESTORE_IN_PLACE;
+            case Command.BulkPutItems puts ->
+                feature == PoolFeature.BULK_PUTS
+                        || feature == PoolFeature.BULK_PUT_DEDUPLICATION && puts.origin() != null
+                        || anyUses(puts.writes(), feature);
+            case Command.GateTable ignored -> feature == PoolFeature.MIGRATION;
+            case Command.MigrateItems ignored -> feature == PoolFeature.MIGRATION;
+            case Command.PrepareSplit ignored -> feature == PoolFeature.PREPARED_SPLITS;
+            case Command.RecordItems record ->
+                feature == PoolFeature.BOUNDED_ENTRIES && record.maxBytes() != Command.RecordItems.UNLIMITED;
+        };
+    }
+
+    private static boolean anyUses(List<Command.OfItem> writes, PoolFeature feature) {
+        return writes.stream().anyMatch(write -> uses(write, feature));
+    }
+
+    private static boolean writeUses(Command.OfItem command, PoolFeature feature) {
+        return switch (command.write().rules()) {
+            case FIRST -> false;
+            case SERVICE -> feature == PoolFeature.SERVICE_ITEM_RULES;
+            case BOUNDED -> feature == PoolFeature.BOUNDED_ENTRIES;
         };
     }
 

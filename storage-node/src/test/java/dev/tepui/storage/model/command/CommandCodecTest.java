@@ -249,7 +249,7 @@ class CommandCodecTest {
             new ItemWrite(KEY, CONDITION, new ItemWrite.Returns(true, false, true), INDEXES, List.of(SCHEMA));
 
     /** One message of each kind, with and without optional parts, keyed by the name of its golden file. */
-    private static Map<String, Object> messages() {
+    static Map<String, Object> messages() {
         Map<String, Object> all = new LinkedHashMap<>();
         addWrites(all);
         addChangeLog(all);

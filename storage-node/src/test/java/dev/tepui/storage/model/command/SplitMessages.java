@@ -4,6 +4,7 @@ import static dev.tepui.storage.model.command.CommandCodecTest.FULL_WRITE;
 import static dev.tepui.storage.model.command.CommandCodecTest.bytes;
 import static dev.tepui.storage.model.command.CommandCodecTest.request;
 
+import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -23,6 +24,7 @@ final class SplitMessages {
         List<String> voters = List.of("a-0:8010", "b-0:8010:0:77", "c-0:8010");
         all.put("request-reopen-table", request(new Command.ReopenTable(7, 2, List.of("sink 3 audit"))));
         all.put("request-finish-recovery", request(new Command.FinishRecovery(2, List.of(7, 300))));
+        all.put("request-replace-takeover", request(new Command.ReplaceTakeover(Takeover.NONE.nextRevision())));
         all.put("read-get-inventory", new Read.GetInventory());
         all.put(
                 "read-reply-inventory-is",

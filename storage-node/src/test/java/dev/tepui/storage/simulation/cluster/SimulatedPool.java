@@ -1,8 +1,10 @@
 package dev.tepui.storage.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.catalogue.UpgradeGate;
 import dev.tepui.storage.simulation.consensus.SimulatedGroups;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +23,7 @@ public final class SimulatedPool {
     private final String region;
     private final SimulatedGroups groups;
     private final List<SimulatedMember> members = new ArrayList<>();
+    private int supportedVersion = PoolVersion.FIRST;
 
     SimulatedPool(World world, String region) {
         this.world = world;
@@ -30,9 +33,14 @@ public final class SimulatedPool {
     }
 
     private void onProposal(byte[] request) {
-        world.loop
-                .faultPoints()
-                .pass(CommandCodec.decodeRequest(request).command().getClass().getSimpleName());
+        Command command = CommandCodec.decodeRequest(request).command();
+        if (command instanceof Command.RaiseVersion(int version)) {
+            supportedVersion = Math.max(supportedVersion, version);
+        }
+        if (UpgradeGate.rejection(command, supportedVersion) != null) {
+            world.loop.fail(new AssertionError("pool version " + supportedVersion + " does not allow " + command));
+        }
+        world.loop.faultPoints().pass(command.getClass().getSimpleName());
     }
 
     void form() {

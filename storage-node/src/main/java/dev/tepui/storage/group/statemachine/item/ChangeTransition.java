@@ -165,7 +165,8 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
             return new Reply.Done();
         }
         List<Bytes> places = command.places();
-        int recorded = recordPresent(step, table, places, capture.backfillsImages(), command.maxBytes());
+        int recorded =
+                recordPresent(step, statistics, keysAt(table, places), capture.backfillsImages(), command.maxBytes());
         Bytes through = recorded == places.size() ? command.through() : places.get(recorded - 1);
         save(step, table, before, before.withRecorded(command.capture(), through, Position.endOf(step.index())));
         return new Reply.Done();
@@ -174,26 +175,26 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
     /** Records the current versions of items so that they are sent to other regions again. */
     void recordForResend(ApplyContext step, TableStatistics statistics, Command.RepeatItems command) {
         if (statistics.images() != null) {
-            recordPresent(step, command.table(), command.places(), false, Command.RecordItems.UNLIMITED);
+            recordPresent(
+                    step, statistics, keysAt(command.table(), command.places()), false, Command.RecordItems.UNLIMITED);
         }
     }
 
     /**
-     * Records items until they exceed {@code maxBytes}, and returns the number of places that it has passed. Records
+     * Records items until they exceed {@code maxBytes}, and returns the number of keys that it has passed. Records
      * without item images are for other regions, which must also learn of deletions.
      */
-    private int recordPresent(ApplyContext step, int table, List<Bytes> places, boolean withItems, int maxBytes) {
-        VersionTimestamps stamps = new VersionTimestamps(
-                TableStatistics.of(step.before(), group, table).stamping());
+    private int recordPresent(
+            ApplyContext step, TableStatistics statistics, List<ItemKey> keys, boolean withItems, int maxBytes) {
+        VersionTimestamps stamps = new VersionTimestamps(statistics.stamping());
         int ordinal = 0;
         int passed = 0;
         long bytes = 0;
-        while (passed < places.size() && bytes <= maxBytes) {
-            Bytes place = places.get(passed++);
-            ItemKey key = ItemKey.at(table, place);
+        while (passed < keys.size() && bytes <= maxBytes) {
+            ItemKey key = keys.get(passed++);
             // The store holds other groups' items, too.
             if (shard.owns(key)) {
-                byte[] item = step.before().get(Family.ITEMS, StoreLayout.itemAt(table, place));
+                byte[] item = step.before().get(Family.ITEMS, StoreLayout.item(key.table(), key.hash(), key.key()));
                 bytes += item == null ? 0 : item.length;
                 if (item != null || !withItems && stamps.stored(step.before(), key) != null) {
                     Position position = new Position(step.index(), ordinal++);
@@ -204,6 +205,10 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
             }
         }
         return passed;
+    }
+
+    private static List<ItemKey> keysAt(int table, List<Bytes> places) {
+        return places.stream().map(place -> ItemKey.at(table, place)).toList();
     }
 
     private void put(ApplyContext step, int table, Change change) {

@@ -2,7 +2,6 @@ package dev.tepui.storage.group.statemachine.item;
 
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
 import dev.tepui.storage.group.statemachine.state.Overlay;
-import dev.tepui.storage.group.statemachine.state.RequiredHashes;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.store.Cursor;
@@ -44,11 +43,6 @@ public record MigratedItemsTransition(Shard shard, ItemTransition items, ChangeT
     private static final int SCANNED_PER_PAGE = 20_000;
 
     private static final Bytes NO_KEY = new Bytes(new byte[0]);
-
-    /** Whether a command is for this group. */
-    public boolean owns(Command.OfMigratedItems command) {
-        return !shard.isCatalogue() && RequiredHashes.of(command).allMatch(shard::owns);
-    }
 
     public Reply apply(Command.OfMigratedItems command, ApplyContext step) {
         return switch (command) {

@@ -2,7 +2,6 @@ package dev.tepui.storage.group.statemachine.item;
 
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
 import dev.tepui.storage.group.statemachine.state.Overlay;
-import dev.tepui.storage.group.statemachine.state.RequiredHashes;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.store.WriteBatch;
@@ -21,11 +20,6 @@ import java.util.List;
 
 /** Applies a data group's commands for global tables. See docs/decisions/global-tables.md. */
 public record RegionsTransition(Shard shard, ItemTransition items, ChangeTransition changes, ItemLocks locks) {
-    /** Whether a command is for this group. */
-    public boolean owns(Command.OfRegions command) {
-        return !shard.isCatalogue() && RequiredHashes.of(command).allMatch(shard::owns);
-    }
-
     public Reply apply(Command.OfRegions command, ApplyContext step) {
         int table = switch (command) {
             case Command.ReplicateItems replicate -> replicate.table();

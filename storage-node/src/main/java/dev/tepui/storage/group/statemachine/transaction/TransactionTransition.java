@@ -74,12 +74,11 @@ public record TransactionTransition(
 
     /** Whether a command is for this group. */
     public boolean owns(Command.OfTransaction command) {
-        return !shard.isCatalogue()
-                && switch (command) {
-                    case Command.PrepareTransaction(var transaction, var actions) -> ownsAll(actions);
-                    case Command.CommitTransaction(var transaction, var actions, var afterMillis) -> ownsAll(actions);
-                    default -> true;
-                };
+        return switch (command) {
+            case Command.PrepareTransaction(var transaction, var actions) -> ownsAll(actions);
+            case Command.CommitTransaction(var transaction, var actions, var afterMillis) -> ownsAll(actions);
+            default -> true;
+        };
     }
 
     private boolean ownsAll(List<Command.OfItem> actions) {

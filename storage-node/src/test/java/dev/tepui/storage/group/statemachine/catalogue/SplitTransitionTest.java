@@ -6,6 +6,7 @@ import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.Machines;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.memory.MemoryStore;
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
@@ -78,7 +79,7 @@ class SplitTransitionTest {
     @Test
     void shouldRejectReportsThatMayHaveMissedAGroup() {
         Table table = declare("t");
-        Command remove = new Command.RemoveTable(table.number());
+        CatalogueCommand remove = new Command.RemoveTable(table.number());
         catalogue.apply(BEGIN);
         catalogue.apply(new Command.BeginDeleteTable("t", null));
 

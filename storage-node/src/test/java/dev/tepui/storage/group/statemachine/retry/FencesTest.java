@@ -7,6 +7,7 @@ import dev.tepui.storage.group.statemachine.Machines;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.command.Attempt;
+import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
@@ -20,7 +21,7 @@ class FencesTest {
     private static final UUID STEP = new UUID(1, 1);
     private static final Command DECLARE =
             new Command.DeclareTable(Machines.definition("orders", false), null, "old", 1);
-    private static final Command DELETE = new Command.BeginDeleteTable("orders", null);
+    private static final CatalogueCommand DELETE = new Command.BeginDeleteTable("orders", null);
 
     private final Machines catalogue = new Machines(new GroupStateMachine(Shard.CATALOGUE, new MemoryStore()));
 
