@@ -1,5 +1,6 @@
 package dev.tepui.operator.apply;
 
+import dev.tepui.operator.naming.Member;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.RecoveryPlan;
@@ -229,7 +230,7 @@ public final class PoolApplier {
     private static void restart(List<String> hosts, PoolNames pool, KubernetesClient client) {
         for (String host : hosts) {
             LOG.infof("restarting a member that has an outdated member list member=%s", host);
-            String pod = host.substring(0, host.indexOf('.'));
+            String pod = Member.podOf(host);
             client.pods().inNamespace(pool.namespace()).withName(pod).delete();
         }
     }

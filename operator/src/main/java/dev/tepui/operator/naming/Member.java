@@ -45,6 +45,11 @@ public record Member(String zone, int cell, String host) {
         return of(pool, cells(pool)).stream().map(Member::host).toList();
     }
 
+    /** The name of the pod that has a host name. */
+    public static String podOf(String host) {
+        return host.split("\\.")[0];
+    }
+
     /** The members that run, in zone-major order. */
     public static List<Member> of(StoragePool pool) {
         return of(pool, cells(pool));

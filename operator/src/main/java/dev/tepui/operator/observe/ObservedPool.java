@@ -1,5 +1,8 @@
 package dev.tepui.operator.observe;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.Collection;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.InitialGroupCount;
@@ -83,7 +86,13 @@ public record ObservedPool(
                 .toList();
     }
 
-    /** Whether the members were polled and all responded. */
+    /** The statuses of the members that responded, by host, in a new map. */
+public SortedMap<String, NodeStatus> statusesByHost() {
+SortedMap<String, NodeStatus> statuses = new TreeMap<>();
+members.forEach((host, response) -> { if (response instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)) { statuses.put(host, node); } });
+return statuses; }
+
+/** Whether the members were polled and all responded. */
     public boolean allResponded() {
         return !members.isEmpty() && statuses().size() == members.size();
     }
@@ -119,7 +128,7 @@ public record ObservedPool(
 
     /** The pod names of the members that did not respond. */
     public List<String> unreachableMembers() {
-        return unreachableHosts().stream().map(host -> host.split("\\.")[0]).toList();
+        return unreachableHosts().stream().map(Member::podOf).toList();
     }
 
     static List<String> silent(Map<String, NodeResponse<NodeStatus>> members) {
@@ -138,14 +147,13 @@ public record ObservedPool(
                 .toList();
     }
 
-    /** Number of replication groups, without the catalogue, that some member leads. */
+    /** The groups that one of these members leads. The catalogue counts as a group. */
+public static Set<Integer> groupsLedBy(Collection<NodeStatus> members) {
+return members.stream().flatMap(node -> node.groups().stream()).filter(NodeStatus.Group::isLeader).map(NodeStatus.Group::group).collect(Collectors.toSet()); }
+
+/** Number of replication groups, without the catalogue, that some member leads. */
     public int groupsWithLeader() {
-        return (int) statuses().stream()
-                .flatMap(node -> node.groups().stream())
-                .filter(group -> group.group() != NodeStatus.CATALOGUE_GROUP && group.isLeader())
-                .mapToInt(NodeStatus.Group::group)
-                .distinct()
-                .count();
+        return (int) groupsLedBy(statuses()).stream().filter(group -> group != NodeStatus.CATALOGUE_GROUP).count();
     }
 
     /** Whether all replication groups and the catalogue have leaders. */
@@ -173,9 +181,5 @@ public record ObservedPool(
     }
 
     /** Whether some member leads the catalogue. */
-    public boolean catalogueHasLeader() {
-        return statuses().stream()
-                .flatMap(node -> node.groups().stream())
-                .anyMatch(group -> group.group() == NodeStatus.CATALOGUE_GROUP && group.isLeader());
-    }
+    public boolean catalogueHasLeader() { return groupsLedBy(statuses()).contains(NodeStatus.CATALOGUE_GROUP);}
 }

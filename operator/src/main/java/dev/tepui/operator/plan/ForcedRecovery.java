@@ -4,7 +4,6 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
-import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.Comparator;
 import java.util.List;
@@ -63,14 +62,8 @@ public record ForcedRecovery(
     }
 
     private static SortedMap<String, NodeStatus> reports(ObservedPool observed) {
-        SortedMap<String, NodeStatus> reports = new TreeMap<>();
-        observed.members().forEach((host, response) -> {
-            if (response instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)
-                    && node.formed()
-                    && node.quorum() != null) {
-                reports.put(host, node);
-            }
-        });
+        SortedMap<String, NodeStatus> reports = observed.statusesByHost();
+        reports.values().removeIf(node -> !node.formed() || node.quorum() == null);
         return reports;
     }
 

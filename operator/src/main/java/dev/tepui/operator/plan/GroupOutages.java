@@ -2,6 +2,7 @@ package dev.tepui.operator.plan;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.StoppedGroup;
+import dev.tepui.operator.observe.ObservedPool;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,11 +17,7 @@ record GroupOutages(Set<Integer> stopped, boolean catalogueHasLeader) {
     private static final String DISK_STALLED = "stalled";
 
     static GroupOutages of(List<NodeStatus> reports) {
-        Set<Integer> led = reports.stream()
-                .flatMap(node -> node.groups().stream())
-                .filter(NodeStatus.Group::isLeader)
-                .map(NodeStatus.Group::group)
-                .collect(Collectors.toSet());
+        Set<Integer> led = ObservedPool.groupsLedBy(reports);
         List<StoppedGroup> stops =
                 reports.stream().flatMap(node -> node.stoppedGroups().stream()).toList();
         Set<Integer> stopped = stops.stream().map(StoppedGroup::group).collect(Collectors.toCollection(HashSet::new));

@@ -35,13 +35,12 @@ record MemberStates(
         boolean formed,
         boolean groupsStay) {
 
-    static MemberStates of(ObservedPool observed, BootstrapPlan formation, CellScalingPlan scaling) {
+    static MemberStates of(ObservedPool observed, BootstrapPlan formation, CellScalingPlan scaling, GroupOutages outages) {
         PoolNames names = PoolNames.of(observed.pool());
         Map<String, String> hosts = Member.of(observed.pool()).stream()
                 .collect(Collectors.toMap(member -> names.pod(member.zone(), member.cell()), Member::host));
         Predicate<String> responses = pod -> observed.respondingHosts().contains(hosts.get(pod));
         Map<String, MemberPod> pods = observed.pods();
-        GroupOutages outages = GroupOutages.of(observed.statuses());
         Predicate<String> stays = pod -> !leaves(pods.get(pod));
         Predicate<String> reportsReady = pod -> observed.isReady(hosts.get(pod));
         Predicate<String> passesProbe =

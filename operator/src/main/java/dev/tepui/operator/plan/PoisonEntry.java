@@ -1,10 +1,9 @@
 package dev.tepui.operator.plan;
 
-import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.StoppedGroup;
 import dev.tepui.crd.v1alpha1.PoolPoisonEntry;
 import dev.tepui.operator.naming.Annotations;
-import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.Collection;
 import java.util.List;
@@ -25,12 +24,9 @@ public record PoisonEntry(PoolPoisonEntry status, String host, boolean confirmed
     /** The entries that the responding members report, in the order of their tokens. */
     static List<PoisonEntry> find(ObservedPool observed) {
         SortedMap<String, SortedMap<String, StoppedGroup>> byToken = new TreeMap<>();
-        observed.members().forEach((host, response) -> {
-            if (response instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)) {
-                for (StoppedGroup stop : node.stoppedGroups()) {
-                    byToken.computeIfAbsent(stop.token(), token -> new TreeMap<>())
-                            .put(host, stop);
-                }
+        observed.statusesByHost().forEach((host, node) -> {
+            for (StoppedGroup stop : node.stoppedGroups()) {
+                byToken.computeIfAbsent(stop.token(), token -> new TreeMap<>()).put(host, stop);
             }
         });
         List<String> confirmed = Annotations.rejectedEntries(observed.pool());
@@ -56,12 +52,12 @@ public record PoisonEntry(PoolPoisonEntry status, String host, boolean confirmed
                         .flatMap(stop -> stop.tables().stream())
                         .distinct()
                         .toList(),
-                byHost.keySet().stream().map(PoisonEntry::podOf).toList(),
+                byHost.keySet().stream().map(Member::podOf).toList(),
                 first.token(),
                 reports.stream()
                         .map(StoppedGroup::rebuildingFrom)
                         .filter(Objects::nonNull)
-                        .map(PoisonEntry::podOf)
+                        .map(Member::podOf)
                         .findFirst()
                         .orElse(null),
                 reports.stream()
@@ -69,9 +65,5 @@ public record PoisonEntry(PoolPoisonEntry status, String host, boolean confirmed
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null));
-    }
-
-    private static String podOf(String host) {
-        return host.split("\\.")[0];
     }
 }

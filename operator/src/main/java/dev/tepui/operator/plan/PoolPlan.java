@@ -68,12 +68,13 @@ public record PoolPlan(
     /** @param lostVolumeAfter how long a member waits for a lost volume before it gets a new one */
     public static PoolPlan of(ObservedPool observed, DesiredPool desired, Instant now, Duration lostVolumeAfter) {
         List<MaintenanceWindow> windows = observed.pool().getSpec().getMaintenanceWindows();
+        GroupOutages outages = GroupOutages.of(observed.statuses());
         // The change may be the repair of a stopped group.
-        boolean open = MaintenanceWindows.isOpen(windows, now)
-                || !GroupOutages.of(observed.statuses()).stopped().isEmpty();
+        boolean open =
+                MaintenanceWindows.isOpen(windows, now) || !outages.stopped().isEmpty();
         BootstrapPlan formation = BootstrapPlan.decide(observed);
         CellScalingPlan scaling = CellScalingPlan.decide(observed, formation);
-        MemberStates members = MemberStates.of(observed, formation, scaling);
+        MemberStates members = MemberStates.of(observed, formation, scaling, outages);
         Rollout rollout = Rollout.of(desired.statefulSets(), observed.statefulSets(), open, members);
         List<HasMetadata> apply = new ArrayList<>(desired.shared());
         desired.disruptionBudget()

@@ -125,11 +125,8 @@ public record QuorumLoss(
         IntStream.range(NodeStatus.CATALOGUE_GROUP, observed.replicationGroups())
                 .forEach(groups::add);
         members.values().forEach(node -> groups.addAll(node.quorum().replicas()));
-        members.values().stream()
-                .flatMap(node -> node.groups().stream())
-                .filter(NodeStatus.Group::isLeader)
-                .forEach(led -> groups.remove(led.group()));
-        return groups;
+        groups.removeAll(ObservedPool.groupsLedBy(members.values()));
+return groups;
     }
 
     private static List<String> voters(NodeStatus node, int group) {

@@ -30,7 +30,7 @@ final class QuorumLossStatusOf {
         Stream<PoolQuorumLoss.Group> surviving = loss.survivors().values().stream()
                 .map(survivor -> new PoolQuorumLoss.Group(
                         survivor.replica().group(),
-                        survivor.host().split("\\.")[0],
+                        Member.podOf(survivor.host()),
                         time(survivor.replica().completeUntilMillis())));
         Stream<PoolQuorumLoss.Group> lost =
                 loss.withoutReplica().stream().map(group -> new PoolQuorumLoss.Group(group, null, null));

@@ -195,7 +195,7 @@ class OutageRolloutTest {
         MemberStates states = MemberStates.of(
                 observed,
                 new BootstrapPlan.Formed("id"),
-                new CellScalingPlan(cells, Optional.empty(), 0, observed.respondingHosts()));
+                new CellScalingPlan(cells, Optional.empty(), 0, observed.respondingHosts()), GroupOutages.of(observed.statuses()));
         List<StatefulSet> wanted = zones.keySet().stream()
                 .map(name -> SimulatedZone.wanted(name, cells, template))
                 .toList();
