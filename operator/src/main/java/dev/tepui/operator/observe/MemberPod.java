@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The state of a member's pod, as Kubernetes reports it.
@@ -16,10 +18,17 @@ import java.util.Set;
  * @param homeless whether it is unschedulable
  * @param broken whether it cannot run as configured: a dependency is missing, or the process exits on its own. A member
  *     that is stalled, was killed for being stalled, or has lost its node is not broken
+ * @param crashing whether its process has crashed, as it does on a poison entry, and has not been ready since
  * @param trouble a sentence that explains why it does not serve; empty if it may just be starting
  */
 public record MemberPod(
-        String revision, boolean ready, boolean leaves, boolean homeless, boolean broken, Optional<String> trouble) {
+        String revision,
+        boolean ready,
+        boolean leaves,
+        boolean homeless,
+        boolean broken,
+        boolean crashing,
+        Optional<String> trouble) {
     private static final String REVISION = "controller-revision-hash";
     /** The waiting reasons of a container that is starting normally. */
     private static final Set<String> STARTING_REASONS = Set.of("ContainerCreating", "PodInitializing");
@@ -29,7 +38,12 @@ public record MemberPod(
     /** The exit codes of a member that was stopped or killed. */
     private static final Set<Integer> TERMINATED_EXIT_CODES = Set.of(0, 137, 143);
 
+    /** The exit codes of a member that cannot use its data directory, its ports or its configuration. */
+    private static final Set<Integer> STARTUP_EXIT_CODES = Set.of(65, 69, 73, 75, 78);
+
     public static MemberPod of(Pod pod) {
+        List<ContainerStatus> containers =
+                pod.getStatus() == null ? List.of() : pod.getStatus().getContainerStatuses();
         return new MemberPod(
                 pod.getMetadata().getLabels() == null
                         ? null
@@ -37,8 +51,8 @@ public record MemberPod(
                 is(pod, "Ready", "True"),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 is(pod, "PodScheduled", "False"),
-                pod.getStatus() != null
-                        && pod.getStatus().getContainerStatuses().stream().anyMatch(MemberPod::isBroken),
+                containers.stream().anyMatch(MemberPod::isBroken),
+                containers.stream().anyMatch(MemberPod::isCrashing),
                 PodDiagnosis.of(pod).map(what -> sentence(pod.getMetadata().getName() + " " + what)));
     }
 
@@ -67,6 +81,17 @@ public record MemberPod(
             return last != null && last.getTerminated() != null && crashed(last.getTerminated());
         }
         return waitsFor != null && !STARTING_REASONS.contains(waitsFor);
+    }
+
+    /** The container of a lost node stays ready, so a crash from long before does not count. */
+    private static boolean isCrashing(ContainerStatus container) {
+        return !Boolean.TRUE.equals(container.getReady())
+                && Stream.of(container.getState(), container.getLastState())
+                        .filter(state -> state != null && state.getTerminated() != null)
+                        .map(ContainerState::getTerminated)
+                        .findFirst()
+                        .filter(end -> crashed(end) && !STARTUP_EXIT_CODES.contains(end.getExitCode()))
+                        .isPresent();
     }
 
     private static boolean crashed(ContainerStateTerminated end) {

@@ -1,5 +1,6 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.QuorumState.StalledReplica;
 import dev.tepui.admin.RecoveryPlan;
@@ -112,8 +113,8 @@ public record QuorumLoss(
         }
         RecoveryPlan plan = plan(epoch + 1, members, survivors);
         String token = token(observed.statuses(), plan, survivors, lost);
-        return Optional.of(new QuorumLoss(
-                survivors, withoutReplica, lost, obstacle(members, withoutReplica, stopped), plan, token));
+        Optional<String> obstacle = obstacle(members, withoutReplica, stopped).or(() -> crashLoops(observed));
+return Optional.of(new QuorumLoss(survivors, withoutReplica, lost, obstacle, plan, token));
     }
 
     private static boolean hasReplicas(NodeStatus node) {
@@ -162,7 +163,16 @@ return groups;
         return supported ? Optional.empty() : Optional.of("It requires pool version " + SUPPORTED_SINCE + ".");
     }
 
-    private static String token(
+    /** A member reports a poison entry only after several crashes, and has all its data meanwhile. */
+private static Optional<String> crashLoops(ObservedPool observed) {
+List<String> crashing = observed.unreachableMembers().stream().filter(name -> {
+MemberPod pod = observed.pods().get(name);
+return pod != null && pod.crashing() && !pod.leaves(); }).toList();
+return crashing.isEmpty() ? Optional.empty() : Optional.of("These members have crashed, but still have their volumes: " + NameList.of(crashing)
++ ". If a poison entry is the cause, they report it after at most three crashes."
++ " Otherwise see docs/quorum-loss.md#troubleshooting."); }
+
+private static String token(
             List<NodeStatus> responses, RecoveryPlan plan, Map<Integer, Survivor> survivors, SortedSet<String> lost) {
         Map<String, String> facts = new TreeMap<>(Map.of("lost", String.join(",", lost)));
         responses.stream().filter(NodeStatus::formed).forEach(node -> facts.put("pool", node.poolId()));

@@ -1,5 +1,11 @@
 package dev.tepui.operator.plan;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import dev.tepui.operator.observe.MemberPod;
+import org.junit.jupiter.api.DynamicTest;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.TestFactory;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,7 +33,8 @@ class ForcedRecoveryTest {
 
     private final StoragePool pool = new StoragePool();
     private final Map<String, NodeResponse<NodeStatus>> members = new TreeMap<>();
-    private int poolVersion = 10;
+    private final Map<String, MemberPod> pods = new TreeMap<>();
+private int poolVersion = 10;
 
     @BeforeEach
     void loseTwoOfThree() {
@@ -157,7 +164,27 @@ class ForcedRecoveryTest {
         assertThat(decide().loss()).as("a quorum responds").isEmpty();
     }
 
-    private static StalledReplica log(int group, long term, long index) {
+    @TestFactory
+Stream<DynamicTest> shouldNotOfferARecoveryWhileAMemberCrashLoops() {
+        return CaseTable.tests("""
+            state: {terminated: {exitCode: 3}}                                  |            | false
+            state: {waiting: {}}, lastState: {terminated: {exitCode: 70}}       |            | false
+            state: {running: {}}, lastState: {terminated: {exitCode: 3}}        |            | false
+            state: {terminated: {exitCode: 137, reason: OOMKilled}}             |            | false
+            state: {terminated: {exitCode: 3}}                                  | 2026-11-23 | true
+            ready: true, lastState: {terminated: {exitCode: 3}}                 |            | true
+            state: {terminated: {exitCode: 137}}                                |            | true
+            state: {terminated: {exitCode: 65}}                                 |            | true
+            """, cells -> {
+Pod pod = new KubernetesSerialization().unmarshal("metadata: {name: a}\nstatus: {containerStatuses: [{" + cells[0] + "}]}", Pod.class);
+pod.getMetadata().setDeletionTimestamp(cells[1]);
+pods.put("a", MemberPod.of(pod));
+confirm();
+
+assertThat(decide().plan().isPresent()).isEqualTo(Boolean.parseBoolean(cells[2]));
+}); }
+
+private static StalledReplica log(int group, long term, long index) {
         return new StalledReplica(group, term, index, 1_000);
     }
 
@@ -201,7 +228,7 @@ class ForcedRecoveryTest {
 
     private ForcedRecovery decide(BootstrapPlan formation) {
         return ForcedRecovery.decide(
-                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), Map.of()),
+                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), pods),
                 formation);
     }
 }

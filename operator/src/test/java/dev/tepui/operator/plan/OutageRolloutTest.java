@@ -180,7 +180,7 @@ class OutageRolloutTest {
                             false,
                             false,
                             phase == Phase.BACKOFF,
-                            Optional.empty()));
+                            false, Optional.empty()));
             responses.put(
                     member.host(),
                     phase.compareTo(Phase.REPLAYING) < 0

@@ -105,7 +105,7 @@ final class SimulatedZone {
 
     MemberPod observedPod(int cell, Set<String> ready) {
         return new MemberPod(
-                template(cell), ready.contains(pod(cell)), isStarting(cell), false, false, Optional.empty());
+                template(cell), ready.contains(pod(cell)), isStarting(cell), false, false, false, Optional.empty());
     }
 
     /** The controller recreates a deleted pod with the template that the partition gives it. */
