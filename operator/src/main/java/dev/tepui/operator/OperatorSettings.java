@@ -121,7 +121,7 @@ public interface OperatorSettings {
     /** Settings for reconciling tables. */
     interface Table {
         /**
-         * The interval at which item counts are updated, and a table that is missing from its pool is declared again.
+         * The interval at which item counts are updated, and a table that is missing from its pool is detected.
          */
         @WithDefault("30s")
         Duration refresh();

@@ -53,6 +53,8 @@ class GitOpsProcessTest {
     private static final String SECRETS = "/api/v1/namespaces/shop/secrets";
     private static final String EVENTS = "/api/v1/namespaces/shop/events";
     private static final String PAUSE = "{\"metadata\":{\"annotations\":{\"tepui.dev/paused\":\"true\"}}}";
+    private static final String SKIP = "{\"metadata\":{\"annotations\":{\"tepui.dev/recovery-policy\":\"Skip\"}}}";
+
     /** These Secrets have random contents that never change. */
     private static final Set<String> MADE_ONCE = Set.of(SECRETS + "/default-admin", SECRETS + "/default-credentials");
     /** Not written by server-side apply: keys and events are created once, and a pod only as a dry run. */
@@ -221,6 +223,7 @@ class GitOpsProcessTest {
         apply("drifted", table("drifted", ""));
         awaitCurrent("drifted");
 
+        api.mergePatch(TABLES + "drifted", SKIP);
         pool.lose("drifted");
         api.delete(SERVICE);
         api.mergePatch(BUDGET, "{\"spec\":{\"minAvailable\":1}}");
@@ -239,6 +242,7 @@ class GitOpsProcessTest {
         api.mergePatch(TABLES + "paused", PAUSE);
         operator.awaitReason(TABLES + "paused", "Paused", "PausedByAnnotation");
 
+        api.mergePatch(TABLES + "paused", SKIP);
         pool.lose("paused");
         api.mergePatch(
                 TABLES + "paused", "{\"metadata\":{\"annotations\":{\"tepui.dev/reconcile-requested-at\":\"now\"}}}");

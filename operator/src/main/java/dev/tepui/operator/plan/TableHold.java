@@ -111,8 +111,8 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
     }
 
     /**
-     * The item count lags, so a table of another pool may always have had items. Within one pool, a table with a source
-     * disappears when its restore fails, and the restore is retried.
+     * The item count lags, so any table that has existed may have had items. The exception is a table that disappears
+     * from its pool because its restore has failed, and that restore is retried.
      */
     private boolean mayHaveLostItems() {
         TableStatus status = observed.table().getStatus();
@@ -121,8 +121,11 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
         }
         boolean wasInAnotherPool = status.getPoolID() != null
                 && !status.getPoolID().equals(pool().getStatus().getPoolID());
-        boolean hadItems = status.getItemCount() != null && status.getItemCount() > 0;
-        return wasInAnotherPool || hadItems && observed.origin().isEmpty();
+        boolean wasRestored = status.getRestoreSummary() != null
+                && Boolean.FALSE.equals(status.getRestoreSummary().restoreInProgress());
+        return wasInAnotherPool
+                || wasRestored
+                || status.getTableID() != null && observed.origin().isEmpty();
     }
 
     /** Such a table serves only after the other regions have sent their items. */

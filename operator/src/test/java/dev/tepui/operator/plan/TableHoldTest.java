@@ -91,12 +91,19 @@ class TableHoldTest {
                 poolID: old, itemCount: 9 | Skip    |                                     | plain
                 poolID: old, itemCount: 9 |         | tableReplicas: [{regionName: west}] | plain
                 poolID: old, itemCount: 9 |         | tableReplicas: [{regionName: east}] | HeldForRecovery
-                poolID: own, itemCount: 9 |         |                                     | HeldForRecovery
-                poolID: own, itemCount: 9 |         | restoreFrom: {backupName: seed}     | spec
-                poolID: own, itemCount: 0 |         |                                     | plain
-                itemCount: 9              |         |                                     | HeldForRecovery
+                poolID: own, tableID: t   |         |                                     | HeldForRecovery
+                poolID: own, tableID: t   |         | restoreFrom: {backupName: seed}     | spec
+                tableID: t, itemCount: 0  |         |                                     | HeldForRecovery
+                tableID: t, itemCount: 9  |         |                                     | HeldForRecovery
                 tableStatus: CREATING     |         |                                     | plain
                 """, cells -> checkStatus(cells[0], cells[1], cells[2], cells[3]));
+    }
+
+    @Test
+    void shouldRetryOnlyARestoreThatHasNotFinished() {
+        String spec = "restoreFrom: {backupName: seed}";
+        checkStatus("tableID: t, restoreSummary: {restoreInProgress: true}", null, spec, "spec");
+        checkStatus("tableID: t, restoreSummary: {restoreInProgress: false}", null, spec, "HeldForRecovery");
     }
 
     private static void checkStatus(String status, String policy, String spec, String result) {
