@@ -1,5 +1,7 @@
 package dev.tepui.operator.naming;
 
+import java.util.HashMap;
+import java.util.Objects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -74,46 +76,48 @@ public final class Annotations {
 
     private Annotations() {}
 
+/** The annotations of a resource that have one of the operator's prefixes. */
+public static Map<String, String> ofOperator(HasMetadata resource) {
+Map<String, String> own = new HashMap<>(all(resource));
+own.keySet().removeIf(key -> PREFIXES.stream().noneMatch(key::startsWith));
+return own; }
+
+private static Map<String, String> all(HasMetadata resource) {
+return Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of()); }
+
     /** Whether reconciliation is paused for the resource and the object that it represents. */
     public static boolean isPaused(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations != null && Boolean.parseBoolean(annotations.get(PAUSED));
+        return Boolean.parseBoolean(all(resource).get(PAUSED));
     }
 
     /** Whether deleting a Table may lose writes that other regions have not received. */
     public static boolean discardsUnreplicatedWrites(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations != null && Boolean.parseBoolean(annotations.get(DISCARD_UNREPLICATED_WRITES));
+        return Boolean.parseBoolean(all(resource).get(DISCARD_UNREPLICATED_WRITES));
     }
 
     /** Whether ending a Table's migration may lose changes that its source has not delivered. */
     public static boolean discardsLateChanges(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations != null && Boolean.parseBoolean(annotations.get(DISCARD_LATE_CHANGES));
+        return Boolean.parseBoolean(all(resource).get(DISCARD_LATE_CHANGES));
     }
 
     /** Whether {@link #IGNORE_EARLIER_VOLUMES} is true. */
     public static boolean ignoresEarlierVolumes(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations != null && Boolean.parseBoolean(annotations.get(IGNORE_EARLIER_VOLUMES));
+        return Boolean.parseBoolean(all(resource).get(IGNORE_EARLIER_VOLUMES));
     }
 
     /** Whether an SDK requested the deletion of the resource. */
     public static boolean isDeletedBySdk(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations != null && annotations.containsKey(DELETED_BY_SDK);
+        return all(resource).containsKey(DELETED_BY_SDK);
     }
 
     /** The ARN of the existing backup that a resource represents; null if the resource requests its own backup. */
     public static String backupArn(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations == null ? null : annotations.get(BACKUP_ARN);
+        return all(resource).get(BACKUP_ARN);
     }
 
     /** The value with which a user requested an immediate reconcile, usually a timestamp; null if there is none. */
     public static String reconcileRequestedAt(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations == null ? null : annotations.get(REQUESTED_AT);
+        return all(resource).get(REQUESTED_AT);
     }
 
     /**
@@ -136,20 +140,17 @@ public final class Annotations {
 
     /** The value of {@link #FUNCTION_SINK}, or null. */
     public static String functionSink(HasMetadata secret) {
-        Map<String, String> annotations = secret.getMetadata().getAnnotations();
-        return annotations == null ? null : annotations.get(FUNCTION_SINK);
+        return all(secret).get(FUNCTION_SINK);
     }
 
     /** The value of {@link #FORCE_RECOVERY}, or null. */
     public static String forceRecovery(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations == null ? null : annotations.get(FORCE_RECOVERY);
+        return all(resource).get(FORCE_RECOVERY);
     }
 
     /** The tokens in {@link #REJECT_ENTRIES}. */
     public static List<String> rejectedEntries(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        String tokens = annotations == null ? null : annotations.get(REJECT_ENTRIES);
+        String tokens = all(resource).get(REJECT_ENTRIES);
         return tokens == null ? List.of() : List.of(tokens.strip().split("[,\\s]+"));
     }
 

@@ -18,10 +18,6 @@ public final class UpdateFilter implements OnUpdateFilter<HasMetadata> {
         return !Objects.equals(current.getGeneration(), previous.getGeneration())
                 || !Objects.equals(current.getFinalizers(), previous.getFinalizers())
                 || !Objects.equals(current.getDeletionTimestamp(), previous.getDeletionTimestamp())
-                || !Objects.equals(Annotations.forceRecovery(now), Annotations.forceRecovery(before))
-                || !Annotations.rejectedEntries(now).equals(Annotations.rejectedEntries(before))
-                || Annotations.isPaused(now) != Annotations.isPaused(before)
-                || Annotations.isDeletedBySdk(now) != Annotations.isDeletedBySdk(before)
-                || !Objects.equals(Annotations.reconcileRequestedAt(now), Annotations.reconcileRequestedAt(before));
+                || !Annotations.ofOperator(now).equals(Annotations.ofOperator(before));
     }
 }
