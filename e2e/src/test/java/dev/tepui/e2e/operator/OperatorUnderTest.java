@@ -239,13 +239,15 @@ final class OperatorUnderTest implements AutoCloseable {
         return requests;
     }
 
-    /** Waits until the operator has reconciled each Table this often, on average. */
+    /** Waits until the operator has reconciled each unpaused Table this often, on average. */
     void awaitTableReconciliations(int times) throws IOException, InterruptedException {
-        double enough = tableReconciliations()
-                + times
-                        * api.get("/apis/tepui.dev/v1alpha1/tables")
-                                .get("items")
-                                .size();
+        long active = api.get("/apis/tepui.dev/v1alpha1/tables")
+                .get("items")
+                .valueStream()
+                .filter(table ->
+                        !table.at("/metadata/annotations/tepui.dev~1paused").asBoolean())
+                .count();
+        double enough = tableReconciliations() + times * active;
         await().atMost(Duration.ofMinutes(5)).until(() -> tableReconciliations() >= enough);
     }
 
