@@ -1899,6 +1899,14 @@ spec:
                 maximum: 60.0
                 minimum: 0.0
                 type: "integer"
+              verificationIntervalHours:
+                description: "The time in which the members check all their files\
+                  \ and compare all replicas, from 1 to 8760 hours. Defaults to 168,\
+                  \ which is a week. A change causes a rolling restart."
+                format: "int64"
+                maximum: 8760.0
+                minimum: 1.0
+                type: "integer"
               zones:
                 description: "The 1, 3 or 5 zones (failure domains) of the pool. Each\
                   \ zone stores one complete copy of the data. A pool with three zones\
@@ -2142,6 +2150,122 @@ spec:
                   \ was bootstrapped."
                 format: "int32"
                 type: "integer"
+              integrity:
+                description: "The verification and repair of the data. It keeps the\
+                  \ last report of an unreachable member. Absent if the members' release\
+                  \ does not verify data."
+                properties:
+                  damage:
+                    description: "Up to 20 cases of unrepaired damage, and the latest\
+                      \ 10 repairs."
+                    items:
+                      properties:
+                        file:
+                          description: "The damaged file in its data directory. Absent\
+                            \ for a replica that differs from the majority."
+                          type: "string"
+                        foundAt:
+                          description: "The time at which the damage was found."
+                          type: "string"
+                        foundBy:
+                          description: "What found the damage, such as `request`,\
+                            \ `scrub` or `comparison`."
+                          type: "string"
+                        groups:
+                          description: "The affected replication groups, if they are\
+                            \ known."
+                          items:
+                            format: "int64"
+                            type: "integer"
+                          type: "array"
+                        member:
+                          description: "The name of the pod."
+                          type: "string"
+                        obstacle:
+                          description: "What the repair is waiting for."
+                          type: "string"
+                        repairedAt:
+                          description: "The time at which the repair finished."
+                          type: "string"
+                        state:
+                          description: "`Repairing`, `Waiting`, `NoOtherCopy` or `Repaired`."
+                          type: "string"
+                        tables:
+                          description: "Up to 10 of the affected tables."
+                          items:
+                            type: "string"
+                          type: "array"
+                      type: "object"
+                    type: "array"
+                  groups:
+                    description: "The replication groups. Of more than 256, those\
+                      \ with a problem and the least recently verified ones are listed."
+                    items:
+                      properties:
+                        diverged:
+                          description: "True if the replicas differ and no majority\
+                            \ of them agrees."
+                          type: "boolean"
+                        group:
+                          description: "The number of the replication group. The catalogue\
+                            \ has the number -1."
+                          format: "int64"
+                          type: "integer"
+                        verifiedAt:
+                          description: "The start of the last complete comparison\
+                            \ of its replicas, or of the last complete scrub in a\
+                            \ pool with one zone."
+                          type: "string"
+                      type: "object"
+                    type: "array"
+                  request:
+                    description: "The pass that the annotation `tepui.dev/verification-requested-at`\
+                      \ has requested."
+                    properties:
+                      obstacle:
+                        description: "What the pass is waiting for, if anything."
+                        type: "string"
+                      progressPercent:
+                        description: "The progress. It is 100 only when everything\
+                          \ has been verified since `startedAt`."
+                        format: "int32"
+                        type: "integer"
+                      requestedAt:
+                        description: "The value of the annotation."
+                        type: "string"
+                      startedAt:
+                        description: "The time at which the operator accepted the\
+                          \ request."
+                        type: "string"
+                    type: "object"
+                  tablesToRestore:
+                    description: "Up to 1,000 tables with damage of which the pool\
+                      \ has no intact copy."
+                    items:
+                      type: "string"
+                    type: "array"
+                  verifiedAt:
+                    description: "Every volume and every replication group has been\
+                      \ verified at or after this time. Absent until the first pass\
+                      \ has finished."
+                    type: "string"
+                  volumes:
+                    description: "The volumes of the members."
+                    items:
+                      properties:
+                        failing:
+                          description: "True if the volume has been damaged repeatedly."
+                          type: "boolean"
+                        member:
+                          description: "The name of the pod."
+                          type: "string"
+                        verifiedAt:
+                          description: "The start of the last complete scrub, which\
+                            \ checks every file."
+                          type: "string"
+                      type: "object"
+                    type: "array"
+                type: "object"
               lastHandledReconcileAt:
                 description: "The value of the annotation `tepui.dev/reconcile-requested-at`\
                   \ that the operator handled last."

@@ -62,6 +62,7 @@ spec:
   authentication: Required
   audit: Items
   allowedMigrationSources: [eu-central-1/Orders, us-east-1/shop-*]
+  verificationIntervalHours: 24
   vectorMemoryPercent: 60
   maintenanceWindows:
   - days: [Saturday, Sunday]

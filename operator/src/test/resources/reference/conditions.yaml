@@ -148,6 +148,31 @@ reasons:
     StoragePool: StorageUnresponsive=True
     action: Check the IOPS and throughput limits of the volume, and the other workloads on its node.
     see: disks.md#slow-and-stalled-disks
+  RepeatedDamage:
+    StoragePool: StorageFailing=True
+    action: Replace the volume.
+    see: integrity.md#failing-disks
+  RepairingDamage:
+    StoragePool: DataDamaged=True, DataVerified=False
+    action: Wait.
+    see: integrity.md#damage-and-repair
+  RepairBlocked:
+    StoragePool: DataDamaged=True, DataVerified=False
+    action: Remove the obstacle that the message reports. Delete no volume.
+    see: integrity.md#damage-and-repair
+  NoOtherCopy:
+    StoragePool: DataDamaged=True, DataVerified=False
+    Table: DataDamaged=True
+    action: Restore the affected tables.
+    see: integrity.md#damage-without-another-copy
+  DivergedWithoutMajority:
+    StoragePool: DataDamaged=True, DataVerified=False
+    action: Keep all volumes, report the bug, and restore the affected tables.
+    see: integrity.md#divergence-without-a-majority
+  VerificationOverdue:
+    StoragePool: DataVerified=False
+    action: Remove the obstacle that the message reports, or lengthen the interval.
+    see: integrity.md#verification
   Reachable:
     StoragePool: ObjectStoreReachable=True, RegionsReachable=True
     action: None, unless the message asks you to copy a new CA certificate to the other regions.
@@ -227,7 +252,7 @@ reasons:
     action: Wait. If the reason persists, check that all members are running.
     see: pools.md#authentication-modes
   MembersUnreachable:
-    StoragePool: ObjectStoreReachable=Unknown, TLSReady=Unknown, AuthenticationRequired=Unknown, EncryptedAtRest=Unknown, AWSAccessRestricted=Unknown
+    StoragePool: DataVerified=Unknown, ObjectStoreReachable=Unknown, TLSReady=Unknown, AuthenticationRequired=Unknown, EncryptedAtRest=Unknown, AWSAccessRestricted=Unknown
     action: Check the pods of the members in the message.
     see: pools.md#conditions
   SecretUnusable:
@@ -493,10 +518,12 @@ reasons:
     action: To resume the schedule, set `spec.suspend` to `false`.
     see: backups.md#backup-schedules
   Verified:
+    StoragePool: DataVerified=True
     BackupSchedule: BackupsVerified=True
     action: None.
     see: backups.md#backup-schedules
   Verifying:
+    StoragePool: DataVerified=Unknown
     Table: Ready=False, Reconciling=True, MigrationSynced=False, ACK.ResourceSynced=False
     BackupSchedule: BackupsVerified=Unknown
     action: Wait for the verification.
@@ -539,6 +566,14 @@ events:
     meaning: >-
       The operator deleted the PVC and pod of a member whose volume was lost. The member is rebuilt from the other
       zones.
+  DamageFound:
+    type: Warning
+    object: StoragePool
+    meaning: A member found a damaged file, or its replica differed from the majority.
+  DamageRepaired:
+    type: Normal
+    object: StoragePool
+    meaning: A member no longer has that damage.
   Retained:
     type: Normal
     object: Table, Backup

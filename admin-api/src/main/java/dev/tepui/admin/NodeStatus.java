@@ -65,6 +65,13 @@ public record NodeStatus(
         groups = groups == null ? List.of() : List.copyOf(groups);
     }
 
+    /** Whether this node has damage that it has yet to repair from other members. It may be ready meanwhile. */
+    public boolean needsRepair() {
+        return integrity != null
+                && integrity.unrepaired().stream()
+                        .anyMatch(damage -> !IntegrityState.Damage.NO_OTHER_COPY.equals(damage.state()));
+    }
+
     /** The groups that poison entries have stopped on this node. */
     public List<StoppedGroup> stoppedGroups() {
         return quorum == null ? List.of() : quorum.stopped();

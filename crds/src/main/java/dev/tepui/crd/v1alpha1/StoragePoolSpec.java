@@ -160,6 +160,13 @@ public final class StoragePoolSpec {
             + " restart.")
     private Integer vectorMemoryPercent;
 
+    @Min(1)
+    @Max(8760)
+    @JsonPropertyDescription("The time in which the members check all their files and compare all replicas,"
+            + " from 1 to 8760 hours. Defaults to 168, which is a week. A change causes a"
+            + " rolling restart.")
+    private Integer verificationIntervalHours;
+
     @JsonPropertyDescription("The DynamoDB tables that migrations may access with the members' AWS identity, as"
             + " `region/table`. A final `*` matches any rest, and an empty list allows none. Migrations with their own"
             + " Secret are not restricted. Defaults to all tables. A change causes a rolling restart.")
@@ -388,5 +395,13 @@ public final class StoragePoolSpec {
 
     public void setAllowedMigrationSources(List<String> allowedMigrationSources) {
         this.allowedMigrationSources = allowedMigrationSources;
+    }
+
+    public Integer getVerificationIntervalHours() {
+        return verificationIntervalHours;
+    }
+
+    public void setVerificationIntervalHours(Integer verificationIntervalHours) {
+        this.verificationIntervalHours = verificationIntervalHours;
     }
 }

@@ -84,6 +84,10 @@ public final class StoragePoolStatus {
             "The log entries at which members have stopped a replication group. Absent if no member" + " reports one.")
     private List<PoolPoisonEntry> poisonEntries;
 
+    @JsonPropertyDescription("The verification and repair of the data. It keeps the last report of an"
+            + " unreachable member. Absent if the members' release does not verify data.")
+    private PoolIntegrity integrity;
+
     @JsonPropertyDescription("The number of forced recoveries. Members with data from an earlier epoch are fenced."
             + " Absent before the first forced recovery.")
     private Long recoveryEpoch;
@@ -301,5 +305,13 @@ public final class StoragePoolStatus {
 
     public void setZoneNames(String zoneNames) {
         this.zoneNames = zoneNames;
+    }
+
+    public PoolIntegrity getIntegrity() {
+        return integrity;
+    }
+
+    public void setIntegrity(PoolIntegrity integrity) {
+        this.integrity = integrity;
     }
 }

@@ -1,6 +1,5 @@
 package dev.tepui.operator.apply;
 
-import dev.tepui.operator.naming.Member;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.RecoveryPlan;
@@ -8,6 +7,7 @@ import dev.tepui.crd.v1alpha1.PoolNetworkPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -21,6 +21,7 @@ import dev.tepui.operator.plan.BootstrapPlan;
 import dev.tepui.operator.plan.DesiredCells;
 import dev.tepui.operator.plan.PoisonEntry;
 import dev.tepui.operator.plan.PoolPlan;
+import dev.tepui.operator.plan.RequestedPass;
 import dev.tepui.operator.plan.StalledPod;
 import dev.tepui.operator.plan.VolumeSizePlan;
 import dev.tepui.operator.status.AccessOutcome;
@@ -117,6 +118,7 @@ public final class PoolApplier {
         plan.poisonEntries().stream()
                 .filter(PoisonEntry::shouldBeRejected)
                 .forEach(entry -> reject(entry, observed.access().orElseThrow()));
+        RequestedPass.of(observed).ifPresent(pass -> verify(pass, observed));
         Optional<LostVolume> rebuilt = plan.repair().rebuild().filter(lost -> rebuild(lost, context.getClient()));
         Optional<String> expansionRejected = expand(plan.volumes(), context);
         if (plan.formation() instanceof BootstrapPlan.Restart restart) {
@@ -327,6 +329,15 @@ public final class PoolApplier {
         LOG.warnf(
                 "requested the rejection of a poison entry member=%s token=%s result=%s",
                 entry.host(), token, response.describe());
+    }
+
+    private void verify(RequestedPass pass, ObservedPool observed) {
+        for (String host : pass.hosts()) {
+            NodeResponse<Void> response = nodes.verify(observed.access().orElseThrow(), host, pass.since());
+            if (!(response instanceof NodeResponse.Ok<Void>)) {
+                LOG.warnf("cannot request a verification member=%s reason=%s", host, response.describe());
+            }
+        }
     }
 
     /** Bootstraps the pool. All members must agree; otherwise the next reconcile retries the call. */

@@ -81,6 +81,8 @@ final class NodeConfiguration {
                 .ifPresent(wanted -> environment.put("TEPUI_AUDIT_LOG_LEVEL", auditLevel(wanted)));
         Optional.ofNullable(pool.getSpec().getVectorMemoryPercent())
                 .ifPresent(percent -> environment.put("TEPUI_VECTOR_MEMORY_PERCENT", percent.toString()));
+        Optional.ofNullable(pool.getSpec().getVerificationIntervalHours())
+                .ifPresent(hours -> environment.put("TEPUI_VERIFICATION_INTERVAL_HOURS", hours.toString()));
         Optional.ofNullable(pool.getSpec().getAllowedMigrationSources())
                 .map(sources -> sources.isEmpty() ? "none" : String.join(",", sources))
                 .ifPresent(sources -> environment.put("TEPUI_ALLOWED_MIGRATION_SOURCES", sources));

@@ -1,13 +1,13 @@
 package dev.tepui.operator.naming;
 
-import java.util.HashMap;
-import java.util.Objects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Annotations that the operator reads and writes. */
@@ -34,6 +34,9 @@ public final class Annotations {
 
     /** On a StoragePool: the comma-separated tokens of the poison entries that an administrator rejects. */
     public static final String REJECT_ENTRIES = "tepui.dev/reject-entries";
+
+    /** On a StoragePool: each new value, usually a timestamp, requests a verification of all data. */
+    public static final String VERIFICATION_REQUESTED_AT = "tepui.dev/verification-requested-at";
 
     /** On a new StoragePool: its members start although they do not mount all volumes of an earlier pool. */
     public static final String IGNORE_EARLIER_VOLUMES = "tepui.dev/ignore-earlier-volumes";
@@ -76,14 +79,16 @@ public final class Annotations {
 
     private Annotations() {}
 
-/** The annotations of a resource that have one of the operator's prefixes. */
-public static Map<String, String> ofOperator(HasMetadata resource) {
-Map<String, String> own = new HashMap<>(all(resource));
-own.keySet().removeIf(key -> PREFIXES.stream().noneMatch(key::startsWith));
-return own; }
+    /** The annotations of a resource that have one of the operator's prefixes. */
+    public static Map<String, String> ofOperator(HasMetadata resource) {
+        Map<String, String> own = new HashMap<>(all(resource));
+        own.keySet().removeIf(key -> PREFIXES.stream().noneMatch(key::startsWith));
+        return own;
+    }
 
-private static Map<String, String> all(HasMetadata resource) {
-return Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of()); }
+    private static Map<String, String> all(HasMetadata resource) {
+        return Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
+    }
 
     /** Whether reconciliation is paused for the resource and the object that it represents. */
     public static boolean isPaused(HasMetadata resource) {
@@ -146,6 +151,11 @@ return Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.o
     /** The value of {@link #FORCE_RECOVERY}, or null. */
     public static String forceRecovery(HasMetadata resource) {
         return all(resource).get(FORCE_RECOVERY);
+    }
+
+    /** The value of {@link #VERIFICATION_REQUESTED_AT}; empty if it is absent or blank. */
+    public static Optional<String> verificationRequestedAt(HasMetadata resource) {
+        return Optional.ofNullable(all(resource).get(VERIFICATION_REQUESTED_AT)).filter(value -> !value.isBlank());
     }
 
     /** The tokens in {@link #REJECT_ENTRIES}. */

@@ -23,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,6 +106,14 @@ public final class HttpNodeClient implements NodeClient {
     public NodeResponse<Void> rejectEntry(PoolAccess pool, String host, String token) {
         HttpRequest request = request(pool, host, "/v1/poison-entries/reject")
                 .POST(json(new Bodies.EntryRejection(token)))
+                .build();
+        return send(pool, request, host, HttpNodeClient::ignoreBody).join();
+    }
+
+    @Override
+    public NodeResponse<Void> verify(PoolAccess pool, String host, Instant since) {
+        HttpRequest request = request(pool, host, "/v1/verify")
+                .POST(json(new Bodies.Verification(since.toEpochMilli())))
                 .build();
         return send(pool, request, host, HttpNodeClient::ignoreBody).join();
     }

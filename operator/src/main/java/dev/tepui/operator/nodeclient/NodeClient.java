@@ -9,6 +9,7 @@ import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.SweepSettings;
 import dev.tepui.admin.TableState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public interface NodeClient {
 
     /** Rejects a poison entry on all replicas, through a member that reports it. Returns Conflict if it cannot. */
     NodeResponse<Void> rejectEntry(PoolAccess pool, String host, String token);
+
+    /** Makes a member verify the data that it has not verified since a time. Idempotent. */
+    NodeResponse<Void> verify(PoolAccess pool, String host, Instant since);
 
     /** Reads one table of the catalogue from the first member that responds. */
     NodeResponse<TableState> table(PoolAccess pool, String name);

@@ -1,8 +1,5 @@
 package dev.tepui.operator.observe;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.Collection;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.InitialGroupCount;
@@ -11,11 +8,14 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param access the connection details for the members; empty while there is no token
  * @param members the members' responses by host, in host order; empty if they were not polled
  * @param lostVolumes the lost volumes of members that did not respond, in host order
- * @param pods the pods, by name, of members that are not ready and of zones that may run a reverted template
+ * @param pods the pods, by name, of unready or damaged members and of zones that may run a reverted template
  * @param loads the pool's recent load samples, oldest first; empty without autoscaling
  */
 public record ObservedPool(
@@ -87,12 +87,17 @@ public record ObservedPool(
     }
 
     /** The statuses of the members that responded, by host, in a new map. */
-public SortedMap<String, NodeStatus> statusesByHost() {
-SortedMap<String, NodeStatus> statuses = new TreeMap<>();
-members.forEach((host, response) -> { if (response instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)) { statuses.put(host, node); } });
-return statuses; }
+    public SortedMap<String, NodeStatus> statusesByHost() {
+        SortedMap<String, NodeStatus> statuses = new TreeMap<>();
+        members.forEach((host, response) -> {
+            if (response instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)) {
+                statuses.put(host, node);
+            }
+        });
+        return statuses;
+    }
 
-/** Whether the members were polled and all responded. */
+    /** Whether the members were polled and all responded. */
     public boolean allResponded() {
         return !members.isEmpty() && statuses().size() == members.size();
     }
@@ -138,6 +143,19 @@ return statuses; }
                 .toList();
     }
 
+    /** The pod names of the members that {@linkplain NodeStatus#needsRepair need a repair}. */
+    public List<String> damagedMembers() {
+        return members.keySet().stream()
+                .filter(host -> needsRepair(members.get(host)))
+                .map(Member::podOf)
+                .sorted()
+                .toList();
+    }
+
+    static boolean needsRepair(NodeResponse<NodeStatus> responseOrNull) {
+        return responseOrNull instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node) && node.needsRepair();
+    }
+
     /** Members whose volume is almost full, in order. */
     public List<String> lowOnStorage() {
         return statuses().stream()
@@ -148,12 +166,19 @@ return statuses; }
     }
 
     /** The groups that one of these members leads. The catalogue counts as a group. */
-public static Set<Integer> groupsLedBy(Collection<NodeStatus> members) {
-return members.stream().flatMap(node -> node.groups().stream()).filter(NodeStatus.Group::isLeader).map(NodeStatus.Group::group).collect(Collectors.toSet()); }
+    public static Set<Integer> groupsLedBy(Collection<NodeStatus> members) {
+        return members.stream()
+                .flatMap(node -> node.groups().stream())
+                .filter(NodeStatus.Group::isLeader)
+                .map(NodeStatus.Group::group)
+                .collect(Collectors.toSet());
+    }
 
-/** Number of replication groups, without the catalogue, that some member leads. */
+    /** Number of replication groups, without the catalogue, that some member leads. */
     public int groupsWithLeader() {
-        return (int) groupsLedBy(statuses()).stream().filter(group -> group != NodeStatus.CATALOGUE_GROUP).count();
+        return (int) groupsLedBy(statuses()).stream()
+                .filter(group -> group != NodeStatus.CATALOGUE_GROUP)
+                .count();
     }
 
     /** Whether all replication groups and the catalogue have leaders. */
@@ -181,5 +206,7 @@ return members.stream().flatMap(node -> node.groups().stream()).filter(NodeStatu
     }
 
     /** Whether some member leads the catalogue. */
-    public boolean catalogueHasLeader() { return groupsLedBy(statuses()).contains(NodeStatus.CATALOGUE_GROUP);}
+    public boolean catalogueHasLeader() {
+        return groupsLedBy(statuses()).contains(NodeStatus.CATALOGUE_GROUP);
+    }
 }

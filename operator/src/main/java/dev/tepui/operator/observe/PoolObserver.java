@@ -97,6 +97,7 @@ public final class PoolObserver {
         for (Member member : Member.of(pool)) {
             StatefulSet zone = statefulSets.get(names.statefulSet(member.zone()));
             if (!ObservedPool.isReady(members.get(member.host()))
+                    || ObservedPool.needsRepair(members.get(member.host()))
                     || mayRunRevertedTemplate(zone)
                     || mayBeStalled(zone)) {
                 Pod pod = client.pods()

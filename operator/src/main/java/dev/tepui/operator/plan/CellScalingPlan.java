@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
  *       member list, and the groups are rebalanced onto them.
  *   <li><b>Scaling in.</b> The operator instructs the pool to use fewer cells. When no group is on the other cells or
  *       moving to them, it removes their members from the member list. When the pool confirms that, their pods stop.
+ *       Both steps wait while a member needs a repair, because they remove intact replicas.
  * </ol>
  *
  * <p>Each step is derived from the nodes' reports, so a new operator resumes where another stopped, and a spec change
@@ -89,6 +90,11 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
             return observed.respondingHosts().containsAll(hosts)
                     ? Optional.of(members(pool, wanted, wanted))
                     : Optional.empty();
+        }
+        if (wanted < members
+                && wanted <= placement.cells()
+                && !observed.damagedMembers().isEmpty()) {
+            return Optional.empty();
         }
         boolean empty = placement.groups().stream()
                 .allMatch(place -> place.cell() < wanted && (!place.isMoving() || place.from() < wanted));

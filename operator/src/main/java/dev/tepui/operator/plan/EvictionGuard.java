@@ -14,7 +14,7 @@ import java.util.Map;
 final class EvictionGuard {
     private EvictionGuard() {}
 
-    /** Returns the budget, or one that allows no eviction while a ready pod's member reports that it is not ready. */
+    /** Returns the budget, or one that allows no eviction while a ready pod's member is unready or damaged. */
     static PodDisruptionBudget allowed(PodDisruptionBudget wanted, Map<String, MemberPod> pods, MemberStates members) {
         boolean countsTooMany = members.responding().stream()
                 .filter(pod -> !members.ready().contains(pod))

@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
  * after its node fails, and a serving member may be unreachable for the operator. A member is <em>available</em> if it
  * reports ready and Kubernetes agrees. It is <em>missing</em> if it reports not ready, or does not respond and is not
  * ready in Kubernetes. Any other member is unknown: it does not count as available, but is treated as if it were
- * serving. A member counts as ready here if only {@link GroupOutages} keep it from reporting so.
+ * serving. A member counts as ready here if only {@link GroupOutages} keep it from reporting so, and as not ready while
+ * it needs a repair.
  *
  * <p>A replication group is on one cell, with a replica in every zone. A restart therefore preserves quorum in these
  * cases:

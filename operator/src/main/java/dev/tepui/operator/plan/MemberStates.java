@@ -7,6 +7,7 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
  * considers a member ready once it has caught up, even if it has lost quorum since.
  *
  * @param responding the members that respond
- * @param ready the members that report ready and are not terminating
+ * @param ready the members that report ready and are neither terminating nor in need of a repair
  * @param serving the ready members, and those that would be ready without the {@link GroupOutages}
  * @param down the members that do not respond and are not ready in Kubernetes
  * @param broken the members that cannot run as configured; see {@link MemberPod#broken}
@@ -35,13 +36,15 @@ record MemberStates(
         boolean formed,
         boolean groupsStay) {
 
-    static MemberStates of(ObservedPool observed, BootstrapPlan formation, CellScalingPlan scaling, GroupOutages outages) {
+    static MemberStates of(
+            ObservedPool observed, BootstrapPlan formation, CellScalingPlan scaling, GroupOutages outages) {
         PoolNames names = PoolNames.of(observed.pool());
         Map<String, String> hosts = Member.of(observed.pool()).stream()
                 .collect(Collectors.toMap(member -> names.pod(member.zone(), member.cell()), Member::host));
         Predicate<String> responses = pod -> observed.respondingHosts().contains(hosts.get(pod));
         Map<String, MemberPod> pods = observed.pods();
-        Predicate<String> stays = pod -> !leaves(pods.get(pod));
+        List<String> damaged = observed.damagedMembers();
+        Predicate<String> dependable = pod -> !leaves(pods.get(pod)) && !damaged.contains(pod);
         Predicate<String> reportsReady = pod -> observed.isReady(hosts.get(pod));
         Predicate<String> passesProbe =
                 pod -> pods.containsKey(pod) && pods.get(pod).ready();
@@ -50,8 +53,8 @@ record MemberStates(
                         && outages.explainUnreadinessOf(node));
         return new MemberStates(
                 which(hosts, responses),
-                which(hosts, reportsReady.and(stays)),
-                which(hosts, reportsReady.or(servesOtherGroups).and(stays)),
+                which(hosts, reportsReady.and(dependable)),
+                which(hosts, reportsReady.or(servesOtherGroups).and(dependable)),
                 which(hosts, responses.or(passesProbe).negate()),
                 which(pods, pod -> pods.get(pod).broken()),
                 which(

@@ -31,6 +31,7 @@ import dev.tepui.operator.plan.PoolDeletion;
 import dev.tepui.operator.plan.PoolHold;
 import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.status.Conditions;
+import dev.tepui.operator.status.IntegrityStatusOf;
 import dev.tepui.operator.status.PoolOutcome;
 import dev.tepui.operator.status.PoolStatusOf;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -271,6 +272,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             return WHILE_STARTING;
         }
         boolean serving = !tls.changing()
+                && !IntegrityStatusOf.isChanging(status.getIntegrity())
                 && !Conditions.isFalse(status.getConditions(), ConditionType.TABLES_RECOVERED)
                 && Conditions.isTrue(status.getConditions(), ConditionType.READY)
                 && Conditions.find(status.getConditions(), ConditionType.RECONCILING)

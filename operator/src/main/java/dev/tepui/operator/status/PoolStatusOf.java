@@ -18,6 +18,7 @@ import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.BootstrapPlan;
 import dev.tepui.operator.plan.DesiredCells;
 import dev.tepui.operator.plan.KeyProblem;
+import dev.tepui.operator.plan.NameList;
 import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.plan.VolumeSizePlan;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes the status of a StoragePool from the observed state and the result of the plan. */
 public final class PoolStatusOf {
@@ -66,6 +68,8 @@ public final class PoolStatusOf {
                 .map(loss -> QuorumLossStatusOf.compute(observed, loss))
                 .orElse(null));
         status.setPoisonEntries(PoisonEntryStatusOf.compute(plan.poisonEntries()));
+        IntegrityReports integrity = IntegrityReports.of(observed);
+        status.setIntegrity(IntegrityStatusOf.compute(observed, integrity, status.getPoolID(), now));
         status.setRecoveryEpoch(
                 plan.recovery().epoch() == 0 ? null : plan.recovery().epoch());
         status.setStorage(storage(plan.volumes()));
@@ -88,6 +92,7 @@ public final class PoolStatusOf {
         List<Fact> facts = facts(observed, plan, outcome, transferLeadership);
         facts.addAll(AccessStatusOf.facts(pool, status.getAccess(), outcome.access()));
         RegionStatusOf.fact(pool, status.getRegions(), outcome.regions()).ifPresent(facts::add);
+        facts.addAll(IntegrityFacts.ofPool(observed, integrity, status.getIntegrity(), now));
         facts.replaceAll(fact -> AllMembersCondition.require(fact, observed, conditionsBefore(pool)));
         status.setConditions(Conditions.merge(
                 conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
@@ -147,7 +152,10 @@ public final class PoolStatusOf {
 
     /** The events for the changes between the pool's current status and the new one. */
     public static List<Notice> notices(StoragePool pool, StoragePoolStatus after) {
-        return Notice.between(conditionsBefore(pool), after.getConditions());
+        return Stream.concat(
+                        DamageStatusOf.notices(pool.getStatus(), after).stream(),
+                        Notice.between(conditionsBefore(pool), after.getConditions()).stream())
+                .toList();
     }
 
     /** The unusable client Secrets that have not been reported yet. */
@@ -215,7 +223,8 @@ public final class PoolStatusOf {
                     "The Kubernetes API rejected the volume expansion: "
                             + outcome.expansionRejected().get()));
         } else if (!plan.heldBack().isEmpty()) {
-            facts.add(Fact.isTrue(ConditionType.RECONCILING, ConditionReason.UPDATING, heldBack(plan)));
+            facts.add(Fact.isTrue(
+                    ConditionType.RECONCILING, ConditionReason.UPDATING, heldBack(plan) + awaitedRepairs(observed)));
         } else if (!plan.volumes().expanding().isEmpty()) {
             facts.add(Fact.isTrue(
                     ConditionType.RECONCILING, ConditionReason.EXPANDING_VOLUMES, expanding(plan.volumes())));
@@ -252,6 +261,13 @@ public final class PoolStatusOf {
         return why + String.join(", ", plan.heldBack()) + ".";
     }
 
+    private static String awaitedRepairs(ObservedPool observed) {
+        List<String> damaged = observed.damagedMembers();
+        return damaged.isEmpty()
+                ? ""
+                : " Healthy members keep running until the repair of " + NameList.of(damaged) + " has finished.";
+    }
+
     private static String expanding(VolumeSizePlan volumes) {
         return "Volumes are being expanded to " + volumes.size() + ". Pending: "
                 + String.join(", ", volumes.expanding()) + "."
@@ -284,6 +300,9 @@ public final class PoolStatusOf {
 
     private static String scaling(ObservedPool observed, PoolPlan plan) {
         int wanted = observed.pool().getSpec().getCells();
+        if (wanted < plan.scaling().cells() && !observed.damagedMembers().isEmpty()) {
+            return "The pool is scaling in." + awaitedRepairs(observed);
+        }
         int left = plan.scaling().groupsLeft();
         String cells = wanted == 1 ? "1 cell" : wanted + " cells";
         return left > 0

@@ -73,6 +73,7 @@ public final class TableStatusOf {
         }
         MigrationStatusOf.addFacts(facts, table, state);
         unusableSecrets(observed).ifPresent(facts::add);
+observed.pool().flatMap(pool -> IntegrityFacts.ofTable(pool, observed.tableName())).ifPresent(facts::add);
         List<Advice> all = new ArrayList<>(advice);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
         state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);

@@ -5,14 +5,16 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.status.Conditions;
+import dev.tepui.operator.status.IntegrityFacts;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.source.filter.OnUpdateFilter;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Selects the StoragePool updates that trigger a reconciliation of the pool's Tables and Backups: changes to the spec,
- * the members, the bootstrap state, readiness, or the reason for not being ready. Each such update costs one request to
- * the pool per Table, so a change in which members are restarting is ignored.
+ * the members, the bootstrap state, the damaged tables, readiness, or the reason for not being ready. Each such update
+ * costs one request to the pool per Table, so a change in which members are restarting is ignored.
  */
 public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
     private record Reported(
@@ -23,7 +25,8 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
             String problem,
             boolean backups,
             boolean integrations,
-            boolean objectStore) {
+            boolean objectStore,
+            List<String> tablesToRestore) {
         static Reported of(StoragePool pool) {
             StoragePoolStatus status = pool.getStatus() == null ? new StoragePoolStatus() : pool.getStatus();
             Optional<Condition> ready = Conditions.find(status.getConditions(), ConditionType.READY);
@@ -36,7 +39,8 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
                     serves ? null : ready.map(Condition::getMessage).orElse(null),
                     Member.supportBackups(pool),
                     Member.supportIntegrations(pool),
-                    pool.getSpec() != null && Member.haveObjectStore(pool));
+                    pool.getSpec() != null && Member.haveObjectStore(pool),
+                    IntegrityFacts.tablesToRestore(pool));
         }
     }
 

@@ -14,6 +14,7 @@ import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.SweepSettings;
 import dev.tepui.admin.TableState;
 import dev.tepui.admin.TableState.IndexState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,6 +81,11 @@ public final class FakeNodeClient implements NodeClient {
     @Override
     public NodeResponse<Void> rejectEntry(PoolAccess pool, String host, String token) {
         return fails("rejectEntry " + host) ? new NodeResponse.Unreachable<>(host) : new NodeResponse.Ok<>(null);
+    }
+
+    @Override
+    public NodeResponse<Void> verify(PoolAccess pool, String host, Instant since) {
+        return fails("verify " + host) ? new NodeResponse.Unreachable<>(host) : new NodeResponse.Ok<>(null);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -108,6 +109,14 @@ class HttpNodeClientTest {
 
         assertThat(client.rejectEntry(pool(HOST), HOST, "t")).isInstanceOf(NodeResponse.Ok.class);
         assertThat(member.requests()).containsExactly("POST /v1/poison-entries/reject Bearer secret {\"token\":\"t\"}");
+    }
+
+    @Test
+    void shouldRequestAVerification() {
+        member.respondWith("");
+
+        assertThat(client.verify(pool(HOST), HOST, Instant.ofEpochSecond(7))).isInstanceOf(NodeResponse.Ok.class);
+        assertThat(member.requests()).containsExactly("POST /v1/verify Bearer secret {\"sinceMillis\":7000}");
     }
 
     @Test

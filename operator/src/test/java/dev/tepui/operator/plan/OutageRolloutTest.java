@@ -3,6 +3,7 @@ package dev.tepui.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.QuorumState;
 import dev.tepui.admin.StoppedGroup;
@@ -56,6 +57,9 @@ class OutageRolloutTest {
     private String stopped = "";
 
     private StoppedGroup stop;
+
+    /** The members that are ready, but need a repair. */
+    private String damaged = "";
 
     @Test
     void shouldUpgradeOneCellWhoseMembersCrashLoop() {
@@ -139,6 +143,23 @@ class OutageRolloutTest {
         assertThat(templates()).containsOnly(OLD);
     }
 
+    @Test
+    void shouldRestartNoHealthyMemberOfACellUntilItsRepairHasFinished() {
+        createPool(1);
+
+        damaged = "b0 c0";
+        rollOut(NEW, () -> {});
+        assertThat(templates()).containsOnly(OLD);
+
+        damaged = "b0";
+        rollOut(NEW, () -> {});
+        assertThat(templates()).containsExactly(OLD, NEW, OLD);
+
+        damaged = "";
+        rollOut(NEW, () -> {});
+        assertThat(templates()).containsOnly(NEW);
+    }
+
     private void createPool(int cells) {
         pool = YAML.unmarshal("""
                 metadata: {name: default, namespace: shop}
@@ -180,7 +201,8 @@ class OutageRolloutTest {
                             false,
                             false,
                             phase == Phase.BACKOFF,
-                            false, Optional.empty()));
+                            false,
+                            Optional.empty()));
             responses.put(
                     member.host(),
                     phase.compareTo(Phase.REPLAYING) < 0
@@ -195,7 +217,8 @@ class OutageRolloutTest {
         MemberStates states = MemberStates.of(
                 observed,
                 new BootstrapPlan.Formed("id"),
-                new CellScalingPlan(cells, Optional.empty(), 0, observed.respondingHosts()), GroupOutages.of(observed.statuses()));
+                new CellScalingPlan(cells, Optional.empty(), 0, observed.respondingHosts()),
+                GroupOutages.of(observed.statuses()));
         List<StatefulSet> wanted = zones.keySet().stream()
                 .map(name -> SimulatedZone.wanted(name, cells, template))
                 .toList();
@@ -239,7 +262,12 @@ class OutageRolloutTest {
         List<Integer> voting =
                 groups.stream().filter(group -> votes(member, group)).toList();
         QuorumState quorum = new QuorumState(0, "", voting, List.of(), null, stops);
-        byte[] body = AdminCodec.write(Map.of("formed", true, "ready", ready, "groups", replicas, "quorum", quorum));
+        IntegrityState.Damage damage =
+                new IntegrityState.Damage("file", null, null, "scrub", 0, IntegrityState.Damage.WAITING, null, null);
+        IntegrityState integrity =
+                new IntegrityState(0, 0, null, null, isAmong(member, damaged) ? List.of(damage) : null, false);
+        byte[] body = AdminCodec.write(
+                Map.of("formed", true, "ready", ready, "groups", replicas, "quorum", quorum, "integrity", integrity));
         return AdminCodec.readResponse(body, NodeStatus.class);
     }
 

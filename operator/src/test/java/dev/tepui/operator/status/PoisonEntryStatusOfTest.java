@@ -8,9 +8,6 @@ import dev.tepui.admin.StoppedGroup;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.desired.DesiredPool;
-import dev.tepui.operator.desired.DesiredTls;
-import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -22,7 +19,6 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -142,21 +138,10 @@ class PoisonEntryStatusOfTest {
     }
 
     private PoolPlan plan() {
-        DesiredTls tls = JSON.unmarshal("{\"missing\": [], \"troubles\": []}", DesiredTls.class);
-        NodeDefaults defaults = new NodeDefaults("image", List.of(), "http://operator", "https://operator");
-        return PoolPlan.of(observed(), DesiredPool.of(pool, defaults, tls, Map.of()), Instant.EPOCH, Duration.ZERO);
+        return new PoolReconciliation(observed(), Instant.EPOCH).plan();
     }
 
     private StoragePoolStatus status() {
-        PoolOutcome outcome = new PoolOutcome(
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                AccessOutcome.FINE,
-                RegionOutcome.FINE);
-        return PoolStatusOf.compute(observed(), plan(), outcome, false, Instant.EPOCH);
+        return new PoolReconciliation(observed(), Instant.EPOCH).status();
     }
 }

@@ -72,6 +72,18 @@ public enum ConditionReason {
     DISK_STALLED("DiskStalled"),
     /** Reads and syncs on the disk of a member have recently taken 100 ms or longer. */
     DISK_SLOW("DiskSlow"),
+    /** The volume of a member has been damaged repeatedly. */
+    REPEATED_DAMAGE("RepeatedDamage"),
+    /** A member is replacing damaged data with a copy from the other members. */
+    REPAIRING_DAMAGE("RepairingDamage"),
+    /** A member cannot safely repair damaged data now, and keeps what it has. */
+    REPAIR_BLOCKED("RepairBlocked"),
+    /** Data is damaged, and the pool has no other copy of it. */
+    NO_OTHER_COPY("NoOtherCopy"),
+    /** The replicas of a group differ and no majority of them agrees, so none is repaired. */
+    DIVERGED_WITHOUT_MAJORITY("DivergedWithoutMajority"),
+    /** A volume or a replication group has not been verified for two verification intervals. */
+    VERIFICATION_OVERDUE("VerificationOverdue"),
     /** The object store, or the pools of all other regions, respond. */
     REACHABLE("Reachable"),
     /** A member cannot read or write the object store; the message gives the reason and the remedy. */
@@ -276,9 +288,12 @@ public enum ConditionReason {
     INVALID_SCHEDULE("InvalidSchedule"),
     /** The spec suspends the schedule, so no backups are created. */
     SUSPENDED("Suspended"),
-    /** The newest backup was restored, with all of its items. */
+    /** The newest backup was restored, with all of its items, or all data of a pool has been verified. */
     VERIFIED("Verified"),
-    /** No backup of the schedule has been verified yet, or a table is being compared with its migration's source. */
+    /**
+     * The first verification of a pool's data or of a schedule's backups has not finished, or a table is being compared
+     * with its migration's source.
+     */
     VERIFYING("Verifying"),
     /**
      * A backup could not be restored, the restored table has a different number of items, or the verification of a

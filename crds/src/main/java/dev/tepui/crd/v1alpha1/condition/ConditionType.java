@@ -21,6 +21,12 @@ public enum ConditionType {
     STORAGE_LOW("StorageLow"),
     /** True while a member reports that its disk is stalled or slow; absent otherwise. */
     STORAGE_UNRESPONSIVE("StorageUnresponsive"),
+    /** True while the volume of a member counts as a failing disk; absent otherwise. */
+    STORAGE_FAILING("StorageFailing"),
+    /** True while data is known to be damaged, and on a Table only if the pool cannot repair it; absent otherwise. */
+    DATA_DAMAGED("DataDamaged"),
+    /** Whether all files and replicas have been verified on schedule, and no member reports damage. */
+    DATA_VERIFIED("DataVerified"),
     /** Whether backups can be written; absent if the pool has no object store, and while no member reports it. */
     OBJECT_STORE_REACHABLE("ObjectStoreReachable"),
     /** False while backups in the object store need an encryption key that the pool lacks; absent otherwise. */
