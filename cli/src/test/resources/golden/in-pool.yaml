@@ -3,6 +3,7 @@ kind: StoragePool
 metadata: {name: default, namespace: shop, uid: pool-1, generation: 2, resourceVersion: "1"}
 spec: {zones: [{name: a}, {name: b}, {name: c}]}
 status:
+  integrity: {verifiedAt: "2026-12-20T03:00:00Z"}
   observedGeneration: 2
   endpoint: http://default.shop.svc:8000
   members: 3

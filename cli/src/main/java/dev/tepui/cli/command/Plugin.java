@@ -29,6 +29,7 @@ import picocli.CommandLine.TypeConversionException;
             BackupCommand.class,
             RestoreCommand.class,
             MigrateCommand.class,
+            VerifyCommand.class,
             RecoverCommand.class,
             ReportCommand.class,
             CompletionCommand.class,

@@ -38,6 +38,11 @@ public final class MemberMetrics {
         return series(name).stream().map(Sample::value).min(Long::compare);
     }
 
+    /** Whether any series of a metric is above 0. */
+    boolean isPositive(String name) {
+        return series(name).stream().anyMatch(sample -> sample.value() > 0);
+    }
+
     /** The highest value of a metric for each value of a label. */
     Map<String, Long> by(String label, String name) {
         return series(name).stream().collect(Collectors.toMap(sample -> sample.label(label), Sample::value, Math::max));

@@ -36,6 +36,8 @@ final class PoolProblems {
                     ConditionType.POISON_ENTRY,
                     ConditionType.STORAGE_LOW,
                     ConditionType.STORAGE_UNRESPONSIVE,
+                    ConditionType.STORAGE_FAILING,
+                    ConditionType.DATA_DAMAGED,
                     ConditionType.CREDENTIALS_INVALID,
                     ConditionType.INDEXES_BEHIND,
                     ConditionType.TERMINAL)
@@ -146,6 +148,16 @@ final class PoolProblems {
                 problems.add(alert(resource, "TepuiDiskUnresponsive", "The disk is " + state + "."));
             }
         });
+        if (metrics.isPositive("tepui_damage_unrepaired")) {
+            problems.add(alert(resource, "TepuiDamageFound", "The member has damage that is not repaired yet."));
+        }
+        if (metrics.isPositive("tepui_group_diverged")) {
+            problems.add(
+                    alert(resource, "TepuiReplicasDiverged", "The replicas of a group differ without a majority."));
+        }
+        if (metrics.isPositive("tepui_disk_failing")) {
+            problems.add(alert(resource, "TepuiDiskFailing", "The volume has been damaged repeatedly."));
+        }
         if (member.diskUsedBytes() != null && member.diskUsedBytes() > DISK_USED_MAX * member.diskTotalBytes()) {
             problems.add(alert(resource, "TepuiDiskFillsUp", "The volume has less than 15% free space."));
         }

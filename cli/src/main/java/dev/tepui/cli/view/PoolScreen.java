@@ -62,7 +62,11 @@ public final class PoolScreen {
                                     + (Boolean.TRUE.equals(peer.reachable()) ? " (reachable)" : " (unreachable)"))
                             .collect(Collectors.joining(", ")));
         }
-        return table.row("RPO:", pool.rpoSeconds() == null ? null : pool.rpoSeconds() + " s")
+        if (pool.verificationPercent() != null) {
+            table.row("Verification:", pool.verificationPercent() + "%");
+        }
+        return table.row("Last verified:", pool.verifiedAt())
+                .row("RPO:", pool.rpoSeconds() == null ? null : pool.rpoSeconds() + " s")
                 .row("Certificate expiry:", pool.certificateExpiry())
                 .text();
     }

@@ -4,6 +4,7 @@ import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.v1alpha1.ContinuousBackupsStatus;
 import dev.tepui.crd.v1alpha1.Migration;
 import dev.tepui.crd.v1alpha1.MigrationStatus;
+import dev.tepui.crd.v1alpha1.PoolIntegrity;
 import dev.tepui.crd.v1alpha1.PoolRegionStatus;
 import dev.tepui.crd.v1alpha1.PoolZoneStatus;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
@@ -46,6 +47,7 @@ public record PoolView(
      *
      * @param state the reason of the condition {@code Ready}; {@code Unknown} if the status is stale
      * @param activity the message of the condition {@code Reconciling}
+     * @param verificationPercent the progress of a requested verification that has not finished
      */
     public record Summary(
             String state,
@@ -55,7 +57,9 @@ public record PoolView(
             Integer replicationGroups,
             Integer groupsWithLeader,
             Long rpoSeconds,
-            String certificateExpiry) {}
+            String certificateExpiry,
+            String verifiedAt,
+            Integer verificationPercent) {}
 
     /**
      * A member as its pod and its own metrics report it.
@@ -143,7 +147,12 @@ public record PoolView(
                 observed.isStale() || status.getArchive() == null
                         ? null
                         : status.getArchive().rpoSeconds(),
-                certificateExpiry(observed).map(Instant::toString).orElse(null));
+                certificateExpiry(observed).map(Instant::toString).orElse(null),
+                status.getIntegrity() == null ? null : status.getIntegrity().verifiedAt(),
+                VerificationScreen.requestOf(observed.pool())
+                        .filter(pass -> !pass.hasFinished())
+                        .map(PoolIntegrity.Request::progressPercent)
+                        .orElse(null));
     }
 
     /** When the first certificate of any member expires. */

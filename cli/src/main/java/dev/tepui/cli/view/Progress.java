@@ -177,7 +177,7 @@ public record Progress(State state, Integer percent, String message) {
                 : running(null, conditions.message(READY));
     }
 
-    private static Progress running(Integer percent, String message) {
+    static Progress running(Integer percent, String message) {
         return new Progress(State.RUNNING, percent, message);
     }
 

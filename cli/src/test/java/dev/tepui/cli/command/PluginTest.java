@@ -138,6 +138,34 @@ class PluginTest {
     }
 
     @Test
+    void shouldRequestAVerificationUnlessOneIsRunning() {
+        assertThat(run("", "verify").err()).contains("cannot verify data");
+        assertThat(kubernetes.writes()).isEmpty();
+
+        ObjectNode request = pool.withObject("/status/integrity/request")
+                .put("requestedAt", "earlier")
+                .put("startedAt", "2026-12-23T14:00:00Z")
+                .put("progressPercent", 100);
+        assertThat(run("", "verify --no-wait").code()).isZero();
+        assertThat(kubernetes.writes().getLast())
+                .contains("verification-requested-at")
+                .doesNotContain("earlier");
+
+        request.put("progressPercent", 40);
+        pool.withArray("/status/conditions")
+                .addObject()
+                .put("type", "DataDamaged")
+                .put("status", "True")
+                .put("reason", "NoOtherCopy")
+                .put("message", "Restore orders.");
+        Result result = run("", "verify");
+        assertThat(result.out()).contains("Restore orders.", "The pass continues");
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(kubernetes.writes().getLast()).contains("earlier");
+        assertThat(run("", "status").out()).contains("40%", "conditions.md#noothercopy");
+    }
+
+    @Test
     void shouldNotOfferABlockedRejection() throws IOException {
         kubernetes
                 .put("storagepools/default", Golden.text("in-pool-with-poison-entries.yaml"))

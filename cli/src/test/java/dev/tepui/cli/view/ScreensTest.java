@@ -74,6 +74,9 @@ class ScreensTest {
                         new Condition(null, "Status 500.", 4L, "SinkFailing", "False", "StreamSinksDelivering")));
         String trouble = """
                 tepui_ready 0.0
+                tepui_damage_unrepaired{state="Waiting",} 1.0
+                tepui_group_diverged{group="0",} 1.0
+                tepui_disk_failing 1.0
                 tepui_disk_free_bytes 1.0E9
                 tepui_disk_fault{state="slow",} 0.0
                 tepui_disk_fault{state="stalled",} 1.0
