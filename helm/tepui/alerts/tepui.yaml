@@ -159,6 +159,52 @@ groups:
           summary: The disk of member {{ $labels.namespace }}/{{ $labels.pod }} is stalled or slow
           description: Members with faster disks take over if they have quorum. Check the volume and its node.
           runbook_url: "docs/monitoring.md#tepuidiskunresponsive"
+      - alert: TepuiDamageFound
+        expr: tepui_damage_age_seconds < 3600 or sum without (state) (tepui_damage_unrepaired) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: Member {{ $labels.namespace }}/{{ $labels.pod }} has found damaged data
+          description: The pool's events report the damage and its repair. Check the member's disk.
+          runbook_url: "docs/monitoring.md#tepuidamagefound"
+      - alert: TepuiDamageUnrepaired
+        expr: sum without (state) (tepui_damage_unrepaired{state!="Repairing"}) > 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: Member {{ $labels.namespace }}/{{ $labels.pod }} cannot repair damaged data
+          description: The pool's condition DataDamaged reports what to do. Delete no volume.
+          runbook_url: "docs/monitoring.md#tepuidamageunrepaired"
+      - alert: TepuiReplicasDiverged
+        expr: max by (namespace, tepui_dev_pool) (tepui_group_diverged) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Replicas in pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} differ without a majority
+          description: Reads can return different results. The pool's condition DataDamaged names the groups.
+          runbook_url: "docs/monitoring.md#tepuireplicasdiverged"
+      - alert: TepuiDiskFailing
+        expr: tepui_disk_failing == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk of member {{ $labels.namespace }}/{{ $labels.pod }} is failing
+          description: The volume has been damaged repeatedly. Replace it.
+          runbook_url: "docs/monitoring.md#tepuidiskfailing"
+      - alert: TepuiVerificationOverdue
+        expr: >-
+          max by (namespace, tepui_dev_pool) (tepui_scrub_age_seconds or tepui_comparison_age_seconds)
+          > 2 * max by (namespace, tepui_dev_pool) (tepui_verification_interval_seconds)
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: The verification of pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} is overdue
+          description: Damage can go unnoticed. The pool's condition DataVerified reports the cause.
+          runbook_url: "docs/monitoring.md#tepuiverificationoverdue"
       - alert: TepuiDiskFillsUp
         expr: tepui_disk_free_bytes < 0.15 * tepui_disk_total_bytes
         for: 10m

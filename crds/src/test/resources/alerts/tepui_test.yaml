@@ -46,6 +46,127 @@ tests:
               description: At least one member has stopped the group, because a log entry repeatedly fails to apply. The pool's condition PoisonEntry reports what to do.
               runbook_url: docs/monitoring.md#tepuipoisonentry
 
+  - name: damage is reported for an hour, and until it is repaired
+    interval: 1m
+    input_series:
+      - series: tepui_damage_age_seconds{namespace="shop", tepui_dev_pool="default", pod="default-a-0"}
+        values: 0+60x90
+      - series: tepui_damage_unrepaired{namespace="shop", tepui_dev_pool="default", pod="default-a-0", state="Repairing"}
+        values: 0x90
+      - series: tepui_damage_unrepaired{namespace="shop", tepui_dev_pool="default", pod="default-b-0", state="Repairing"}
+        values: 0x60 1x30
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: TepuiDamageFound
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, pod: default-a-0}
+            exp_annotations:
+              summary: Member shop/default-a-0 has found damaged data
+              description: The pool's events report the damage and its repair. Check the member's disk.
+              runbook_url: docs/monitoring.md#tepuidamagefound
+      - eval_time: 70m
+        alertname: TepuiDamageFound
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, pod: default-b-0}
+            exp_annotations:
+              summary: Member shop/default-b-0 has found damaged data
+              description: The pool's events report the damage and its repair. Check the member's disk.
+              runbook_url: docs/monitoring.md#tepuidamagefound
+
+  - name: damage is critical only if its repair cannot proceed
+    interval: 1m
+    input_series:
+      - series: tepui_damage_unrepaired{namespace="shop", tepui_dev_pool="default", pod="default-a-0", state="NoOtherCopy"}
+        values: 1x30
+      - series: tepui_damage_unrepaired{namespace="shop", tepui_dev_pool="default", pod="default-b-0", state="Repairing"}
+        values: 1x30
+      - series: tepui_damage_unrepaired{namespace="shop", tepui_dev_pool="default", pod="default-c-0", state="Waiting"}
+        values: 0x10 1x5 0x10
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: TepuiDamageUnrepaired
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, pod: default-a-0}
+            exp_annotations:
+              summary: Member shop/default-a-0 cannot repair damaged data
+              description: The pool's condition DataDamaged reports what to do. Delete no volume.
+              runbook_url: docs/monitoring.md#tepuidamageunrepaired
+
+  - name: a divergence stays reported across a failover
+    interval: 1m
+    input_series:
+      - series: tepui_group_diverged{namespace="shop", tepui_dev_pool="default", pod="default-a-0", group="3"}
+        values: 1x4 stale
+      - series: tepui_group_diverged{namespace="shop", tepui_dev_pool="default", pod="default-b-0", group="3"}
+        values: _x5 1x5
+      - series: tepui_group_diverged{namespace="shop", tepui_dev_pool="other", pod="other-a-0", group="3"}
+        values: 0x10
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: TepuiReplicasDiverged
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default}
+            exp_annotations:
+              summary: Replicas in pool shop/default differ without a majority
+              description: Reads can return different results. The pool's condition DataDamaged names the groups.
+              runbook_url: docs/monitoring.md#tepuireplicasdiverged
+
+  - name: a failing disk is reported
+    interval: 1m
+    input_series:
+      - series: tepui_disk_failing{namespace="shop", tepui_dev_pool="default", pod="default-a-0"}
+        values: 1x10
+      - series: tepui_disk_failing{namespace="shop", tepui_dev_pool="default", pod="default-b-0"}
+        values: 0x10
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: TepuiDiskFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: default, pod: default-a-0}
+            exp_annotations:
+              summary: The disk of member shop/default-a-0 is failing
+              description: The volume has been damaged repeatedly. Replace it.
+              runbook_url: docs/monitoring.md#tepuidiskfailing
+
+  - name: a scrub or a comparison is overdue after two intervals
+    interval: 1m
+    input_series:
+      - series: tepui_verification_interval_seconds{namespace="shop", tepui_dev_pool="scrub", pod="scrub-a-0"}
+        values: 3600x90
+      - series: tepui_scrub_age_seconds{namespace="shop", tepui_dev_pool="scrub", pod="scrub-a-0"}
+        values: 7000+60x90
+      - series: tepui_comparison_age_seconds{namespace="shop", tepui_dev_pool="scrub", pod="scrub-a-0", group="0"}
+        values: 0x90
+      - series: tepui_verification_interval_seconds{namespace="shop", tepui_dev_pool="group", pod="group-a-0"}
+        values: 3600x90
+      - series: tepui_scrub_age_seconds{namespace="shop", tepui_dev_pool="group", pod="group-a-0"}
+        values: 0x90
+      - series: tepui_comparison_age_seconds{namespace="shop", tepui_dev_pool="group", pod="group-a-0", group="0"}
+        values: 7000+60x90
+      - series: tepui_verification_interval_seconds{namespace="shop", tepui_dev_pool="timely", pod="timely-a-0"}
+        values: 3600x90
+      - series: tepui_scrub_age_seconds{namespace="shop", tepui_dev_pool="timely", pod="timely-a-0"}
+        values: 7000x90
+      - series: tepui_comparison_age_seconds{namespace="shop", tepui_dev_pool="timely", pod="timely-a-0", group="0"}
+        values: 7000x90
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: TepuiVerificationOverdue
+        exp_alerts: []
+      - eval_time: 70m
+        alertname: TepuiVerificationOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: scrub}
+            exp_annotations:
+              summary: The verification of pool shop/scrub is overdue
+              description: Damage can go unnoticed. The pool's condition DataVerified reports the cause.
+              runbook_url: docs/monitoring.md#tepuiverificationoverdue
+          - exp_labels: {severity: warning, namespace: shop, tepui_dev_pool: group}
+            exp_annotations:
+              summary: The verification of pool shop/group is overdue
+              description: Damage can go unnoticed. The pool's condition DataVerified reports the cause.
+              runbook_url: docs/monitoring.md#tepuiverificationoverdue
+
   - name: slow fsyncs are reported, but not rare outliers or an idle member
     interval: 1m
     input_series:

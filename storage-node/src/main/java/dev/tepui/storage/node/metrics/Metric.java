@@ -370,6 +370,19 @@ public enum Metric {
             "1 if the data volume is almost full, otherwise 0. A replication group rejects writes that add"
                     + " data while a majority of its members reports 1."),
     DISK_FAULT("tepui_disk_fault", "1 while the data volume is \"slow\" or \"stalled\", otherwise 0.", "state"),
+    DISK_FAILING("tepui_disk_failing", "1 if the data volume has been damaged repeatedly, otherwise 0."),
+    DAMAGE_UNREPAIRED("tepui_damage_unrepaired", "Damaged files and diverged replicas, by repair state.", "state"),
+    DAMAGE_AGE_SECONDS("tepui_damage_age_seconds", "Time since damage was last found; absent without recent damage."),
+    GROUP_DIVERGED("tepui_group_diverged", "1 on a leader whose replicas differ without a majority, else 0.", "group"),
+    VERIFICATION_INTERVAL_SECONDS("tepui_verification_interval_seconds", "Time allowed for a scrub or a comparison."),
+    SCRUB_PENDING_BYTES("tepui_scrub_pending_bytes", "Bytes that the current scrub has yet to check."),
+    SCRUB_AGE_SECONDS(
+            "tepui_scrub_age_seconds",
+            "Time since the last complete scrub started, or since verification became possible."),
+    COMPARISON_AGE_SECONDS(
+            "tepui_comparison_age_seconds",
+            "Time since the last complete comparison of a led group started, or since verification became possible.",
+            "group"),
     READY(
             "tepui_ready",
             "1 if the member can serve all requests, otherwise 0. This is stricter than the pod's"

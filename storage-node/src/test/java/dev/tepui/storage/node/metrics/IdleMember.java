@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.metrics;
 
+import dev.tepui.admin.IntegrityState;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
@@ -61,10 +62,16 @@ final class IdleMember {
                         new CertificateMetrics(() -> new TlsState(null, null, null), () -> 0),
                         new MigrationMetrics(List::of, () -> 0),
                         new StoppedGroupMetrics(List::of),
+                        integrity(),
                         new TaskMetrics(List::of))
                 .forEach(registry::register);
         ProcessMetrics.register(registry);
         return Collections.list(registry.metricFamilySamples());
+    }
+
+    static IntegrityMetrics integrity() {
+        IntegrityState.Scrub scrub = new IntegrityState.Scrub(null, null, 0, 0);
+        return new IntegrityMetrics(() -> new IntegrityState(1, 0, scrub, List.of(), List.of(), false), () -> 0);
     }
 
     static WritePathMetrics writePath() {

@@ -376,7 +376,7 @@ class MetricsTest {
         new MigrationMetrics(List::of, () -> 0).register(registry);
         IdleMember.writePath().register(registry);
         new AdmissionMetrics(new Admission(new VirtualTime(), 2)).register(registry);
-        new StoppedGroupMetrics(List::of).register(registry);
+        List.of(new StoppedGroupMetrics(List::of), IdleMember.integrity()).forEach(registry::register);
         assertThat(registry.getSampleValue(Metric.RAFT_LAG_ENTRIES.id(), new String[] {"group"}, new String[] {"3"}))
                 .isEqualTo(2.0);
         assertThat(registry.getSampleValue(
