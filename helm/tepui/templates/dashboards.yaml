@@ -1,4 +1,4 @@
-{{- if and .Values.dashboards.enabled (or .Values.trustCRDsExist (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/ServiceMonitor")) }}
+{{- if and .Values.dashboards.enabled (include "tepui.hasMonitoringKind" (list . "ServiceMonitor")) }}
 {{- range $path, $content := .Files.Glob "dashboards/*.json" }}
 {{- $file := base $path }}
 ---

@@ -1,4 +1,4 @@
-{{- if and .Values.podMonitor.enabled (or .Values.trustCRDsExist (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PodMonitor")) }}
+{{- if and .Values.podMonitor.enabled (include "tepui.hasMonitoringKind" (list . "PodMonitor")) }}
 # The storage nodes of all pools.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

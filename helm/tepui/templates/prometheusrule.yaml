@@ -1,4 +1,4 @@
-{{- if and .Values.prometheusRule.enabled (or .Values.trustCRDsExist (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PrometheusRule")) }}
+{{- if and .Values.prometheusRule.enabled (include "tepui.hasMonitoringKind" (list . "PrometheusRule")) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -1,4 +1,4 @@
-{{- if and .Values.serviceMonitor.enabled (or .Values.trustCRDsExist (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/ServiceMonitor")) }}
+{{- if and .Values.serviceMonitor.enabled (include "tepui.hasMonitoringKind" (list . "ServiceMonitor")) }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

@@ -73,7 +73,7 @@ record Chart(Path directory) {
      * presence.
      */
     Chart copyWithApi(String api, Path into) {
-        return copyWith("(.Capabilities.APIVersions.Has \"" + api + "\")", "true", into);
+        return copyWith(".Capabilities.APIVersions", "(append .Capabilities.APIVersions \"" + api + "\")", into);
     }
 
     /** Returns a copy of the chart with one text replaced by another. */

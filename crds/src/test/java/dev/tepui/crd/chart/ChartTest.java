@@ -262,6 +262,14 @@ class ChartTest {
     }
 
     @Test
+void shouldTakeTheMonitoringGroupForAllItsKindsUnlessAnyKindIsListed() {
+Chart groupOnly = chart.copyWithApi("monitoring.coreos.com/v1", temporary.resolve("group"));
+Chart oneKind = groupOnly.copyWithApi(MONITORING, temporary.resolve("kind"));
+
+assertThat(kinds(groupOnly.objects())).contains("ServiceMonitor", "PodMonitor", "PrometheusRule");
+assertThat(kinds(oneKind.objects())).contains("ServiceMonitor").doesNotContain("PodMonitor", "PrometheusRule"); }
+
+@Test
     void shouldRenderAValidDefaultPool() {
         List<JsonNode> objects = chart.objects("defaultPool.enabled=true", "defaultPool.spec.zones[0].name=a");
         Evaluator evaluator = Evaluator.of(Path.of("storagepools.tepui.dev-v1.yaml"));
@@ -283,7 +291,7 @@ class ChartTest {
                 "serviceMonitor.interval=often",
                 "podMonitor.interval=often",
                 "prometheusRule.enabled=perhaps",
-                "defaultPoolZones[0]=Zone_A",
+                "defaultPoolZones[0]=Zone_A", "defaultPoolZones={a,b}", "defaultPoolZones={a,b,c,d}",
                 "defaultPoolObjectStore.s3.region=eu-central-1",
                 "defaultPoolObjectStore.allowedLocations[0]=exports",
                 "defaultPoolObjectStore.recovery.policy=Restore",
