@@ -90,6 +90,21 @@ class OperatorProcessTest {
         assertThat(pool.tableNames()).isEmpty();
     }
 
+    @Test
+    void shouldNameTheFinalizerOfAnotherController() throws Exception {
+        api.apply(tablePath, orders);
+        operator.awaitReady(tablePath);
+        api.mergePatch(tablePath, "{\"metadata\":{\"finalizers\":[\"tepui.dev/table\",\"example.com/other\"]}}");
+
+        api.delete(tablePath);
+
+        await().atMost(Duration.ofSeconds(90))
+                .until(() -> api.get(tablePath).at("/metadata/finalizers").size() == 1);
+        JsonNode ready = operator.condition(tablePath, "Ready");
+        api.mergePatch(tablePath, "{\"metadata\":{\"finalizers\":null}}");
+        assertThat(ready.path("message").asText()).contains("example.com/other");
+    }
+
     /** The operator is still removing the finalizer of the deleted Table when the new one is created. */
     @Test
     void shouldReconcileATableThatIsRecreatedDuringItsCleanup() throws Exception {

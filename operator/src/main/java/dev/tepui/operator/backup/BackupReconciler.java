@@ -23,6 +23,7 @@ import dev.tepui.operator.plan.BackupDeletion;
 import dev.tepui.operator.plan.BackupPlan;
 import dev.tepui.operator.status.BackupStatusOf;
 import dev.tepui.operator.status.Conditions;
+import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.table.PoolUpdateFilter;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -125,10 +126,10 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
                 observed.cascading() || observed.pool().isEmpty() || deletion instanceof BackupDeletion.Retain;
         scheduled.release(backup, backupRemains, context.getClient());
         return switch (deletion) {
-            case BackupDeletion.Gone gone -> DeleteControl.defaultDelete();
+            case BackupDeletion.Gone gone -> removeFinalizer(backup, context);
             case BackupDeletion.Retain retain -> {
                 statusApplier.report(backup, new Notice(false, "Retained", retain.message()), context);
-                yield DeleteControl.defaultDelete();
+                yield removeFinalizer(backup, context);
             }
             case BackupDeletion.Wait wait -> waiting(backup, wait.reason(), wait.message(), context);
             case BackupDeletion.Delete delete -> delete(backup, delete, context);
@@ -154,10 +155,20 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 
+    /** The operator does not see the resource again, so this is its last status. */
+    private DeleteControl removeFinalizer(Backup backup, Context<Backup> context) {
+        ForeignFinalizers.describe(backup, BackupNames.FINALIZER)
+                .ifPresent(message -> statusApplier.write(
+                        backup,
+                        BackupStatusOf.deleting(backup, ConditionReason.DELETING, message, clock.instant()),
+                        context));
+        return DeleteControl.defaultDelete();
+    }
+
     private DeleteControl delete(Backup backup, BackupDeletion.Delete delete, Context<Backup> context) {
         return switch (applier.perform(delete)) {
-            case NodeResponse.Ok<Void> ok -> DeleteControl.defaultDelete();
-            case NodeResponse.NotFound<Void> gone -> DeleteControl.defaultDelete();
+            case NodeResponse.Ok<Void> ok -> removeFinalizer(backup, context);
+            case NodeResponse.NotFound<Void> gone -> removeFinalizer(backup, context);
             case NodeResponse.Unreachable<Void> unreachable ->
                 waiting(backup, ConditionReason.DELETING, "The pool has not confirmed the deletion yet.", context);
             // The backup is being created, or a table is being restored from it.

@@ -1,5 +1,6 @@
 package dev.tepui.operator.table;
 
+import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.GlobalTable;
@@ -218,10 +219,10 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         ObservedTable observed = observer.observe(table, Optional.empty(), context);
         EffectiveDefinition effective = EffectiveDefinition.of(table.getSpec());
         return switch (TableDeletion.of(observed, effective.definition())) {
-            case TableDeletion.Gone gone -> DeleteControl.defaultDelete();
+            case TableDeletion.Gone gone -> removeFinalizer(table, context);
             case TableDeletion.Retain retain -> {
                 statusApplier.report(table, new Notice(false, "Retained", retain.message()), context);
-                yield DeleteControl.defaultDelete();
+                yield removeFinalizer(table, context);
             }
             case TableDeletion.Blocked blocked -> {
                 statusApplier.write(
@@ -256,9 +257,14 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 
-    private DeleteControl delete(Table table, TableDeletion.Delete delete, Context<Table> context) {
+    /** The operator does not see the resource again, so this is its last status. */
+private DeleteControl removeFinalizer(Table table, Context<Table> context) {
+ForeignFinalizers.describe(table, TableNames.FINALIZER).ifPresent(message -> deleting(table, ConditionReason.DELETING, message, context));
+return DeleteControl.defaultDelete(); }
+
+private DeleteControl delete(Table table, TableDeletion.Delete delete, Context<Table> context) {
         return switch (applier.perform(delete)) {
-            case NodeResponse.NotFound<TableState> gone -> DeleteControl.defaultDelete();
+            case NodeResponse.NotFound<TableState> gone -> removeFinalizer(table, context);
             case NodeResponse.Ok<TableState> ok -> {
                 deleting(table, ConditionReason.DELETING, "The pool is deleting the table.", context);
                 yield wait(WHILE_CHANGING);
