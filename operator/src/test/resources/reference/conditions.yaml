@@ -67,7 +67,7 @@ reasons:
     see: tables.md#globaltable
   DeletionProtected:
     Table: Stalled=True, ACK.ResourceSynced=False
-    action: To delete the table, set `spec.deletionProtectionEnabled` to `false`.
+    action: To delete the table, set `spec.deletionProtectionEnabled` to `false`. To keep it, retain it first.
     see: tables.md#deletion-and-retention
   DeletionPending:
     Table: Ready=False, Reconciling=True, ACK.ResourceSynced=False

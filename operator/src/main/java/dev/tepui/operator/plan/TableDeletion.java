@@ -166,6 +166,8 @@ public sealed interface TableDeletion {
         return new Blocked(
                 ConditionReason.DELETION_PROTECTED,
                 "The table is protected against deletion. To delete it, set spec.deletionProtectionEnabled to"
-                        + " false; the deletion then continues automatically.");
+                        + " false; the deletion then continues automatically. To keep the table, first annotate this"
+                        + " resource with tepui.dev/deletion-policy=retain, then set that field to false, and apply"
+                        + " the original manifest after the resource has disappeared.");
     }
 }
