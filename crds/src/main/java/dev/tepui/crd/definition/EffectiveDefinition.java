@@ -78,11 +78,16 @@ public record EffectiveDefinition(
         for (JsonNode attribute : definition.path(ATTRIBUTE_DEFINITIONS)) {
             String name = attribute.path(ATTRIBUTE_NAME).asText();
             if (!used.contains(name)) {
-                advice.add(new Advice(
-                        ConditionReason.UNUSED_ATTRIBUTE_DEFINITION,
-                        "attributeDefinitions: no key uses " + name + "; the definition is ignored."));
+                advice.add(unusedAttribute(name));
             }
         }
+    }
+
+    /** The warning about an attribute definition that the spec does not use. */
+    public static Advice unusedAttribute(String name) {
+        return new Advice(
+                ConditionReason.UNUSED_ATTRIBUTE_DEFINITION,
+                "attributeDefinitions: no key uses " + name + "; the definition is ignored.");
     }
 
     /** An empty policy means no policy, and a disabled stream has no policy. */

@@ -21,7 +21,7 @@ public final class UsedAttributes {
     private UsedAttributes() {}
 
     /** The names of the attributes that the table and its indexes use. */
-    static Set<String> of(JsonNode definition) {
+    public static Set<String> of(JsonNode definition) {
         Set<String> names = new HashSet<>(in(definition));
         INDEXES.forEach(indexes -> definition.path(indexes).forEach(index -> names.addAll(in(index))));
         return names;

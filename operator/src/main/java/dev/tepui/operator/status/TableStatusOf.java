@@ -1,8 +1,10 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.admin.TableState;
+import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
 import dev.tepui.crd.definition.SpecInsights;
+import dev.tepui.crd.definition.UsedAttributes;
 import dev.tepui.crd.v1alpha1.AckResourceMetadata;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
@@ -73,8 +75,10 @@ public final class TableStatusOf {
         }
         MigrationStatusOf.addFacts(facts, table, state);
         unusableSecrets(observed).ifPresent(facts::add);
-observed.pool().flatMap(pool -> IntegrityFacts.ofTable(pool, observed.tableName())).ifPresent(facts::add);
-        List<Advice> all = new ArrayList<>(advice);
+        observed.pool()
+                .flatMap(pool -> IntegrityFacts.ofTable(pool, observed.tableName()))
+                .ifPresent(facts::add);
+        List<Advice> all = applicable(advice, table, state);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
         state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);
         state.flatMap(known -> notYetScaled(table, known)).ifPresent(all::add);
@@ -94,6 +98,18 @@ observed.pool().flatMap(pool -> IntegrityFacts.ofTable(pool, observed.tableName(
         status.setObservedGeneration(generation);
         status.setConditions(Conditions.merge(conditionsBefore(table), facts, generation, now));
         return status;
+    }
+
+    /** An index that the spec omits stays, so only the pool knows which attributes an existing table uses. */
+    private static List<Advice> applicable(List<Advice> advice, Table table, Optional<TableState> state) {
+        List<Advice> applicable = new ArrayList<>(advice);
+        if (state.isPresent()) {
+            UsedAttributes.of(state.get().definition())
+                    .forEach(name -> applicable.remove(EffectiveDefinition.unusedAttribute(name)));
+        } else if (table.getStatus() != null && table.getStatus().getTableID() != null) {
+            applicable.removeIf(warning -> warning.reason() == ConditionReason.UNUSED_ATTRIBUTE_DEFINITION);
+        }
+        return applicable;
     }
 
     private static Optional<Fact> unusableSecrets(ObservedTable observed) {
