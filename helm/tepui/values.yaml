@@ -87,7 +87,7 @@ serviceAccount:
 rbac:
   # Creates the operator's roles and bindings, and the uninstall Job that removes its finalizers.
   create: true
-  # Creates ClusterRoles and ClusterRoleBindings. `false` requires `watchNamespaces` and `defaultPoolZones`. The
+  # Creates ClusterRoles and ClusterRoleBindings. `false` requires `watchNamespaces` and zones for default pools. The
   # operator then cannot replace the volume of a member whose node was deleted, and tokens of deleted pods stay valid
   # until they expire.
   clusterRoles: true
@@ -105,6 +105,14 @@ service:
   labels: {}
   # Annotations for the operator's Service.
   annotations: {}
+
+defaultPoolTemplate:
+  # Lets the operator create a default pool for the first Table of a namespace. With `false`, the Table waits until you
+  # apply a StoragePool.
+  create: true
+  # The spec of these pools, with any fields of a StoragePool. Its `zones`, `objectStore` and `authentication` override
+  # the separate values. The operator does not start with an unknown field. A change does not affect existing pools.
+  spec: {}
 
 # The 1, 3 or 5 zones of the default pool, which the operator creates for the first Table of a namespace. If the list is
 # empty, the operator chooses three zones whose nodes accept pods without tolerations, or one zone if there are fewer.

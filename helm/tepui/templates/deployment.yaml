@@ -56,6 +56,15 @@ spec:
             - name: TEPUI_WATCH_NAMESPACES
               value: {{ join "," . | quote }}
             {{- end }}
+            {{- if eq (toString (.Values.defaultPoolTemplate).create) "false" }}
+            - name: TEPUI_DEFAULT_POOL_CREATE
+              value: "false"
+            {{- end }}
+            {{- with (.Values.defaultPoolTemplate).spec }}
+            {{- /* The JSON escape keeps Kubernetes and Quarkus from expanding $(NAME) and ${name}. */}}
+            - name: TEPUI_DEFAULT_POOL_SPEC
+              value: {{ toJson . | replace "$" "\\u0024" | quote }}
+            {{- end }}
             {{- with .Values.defaultPoolZones }}
             - name: TEPUI_DEFAULT_POOL_ZONES
               value: {{ join "," . | quote }}

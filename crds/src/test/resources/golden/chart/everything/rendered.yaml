@@ -300,6 +300,8 @@ spec:
           env:
             - name: TEPUI_NODE_IMAGE
               value: "registry.example.org/tepui/storage-node:1"
+            - name: TEPUI_DEFAULT_POOL_SPEC
+              value: "{\"podAnnotations\":{\"example.com/name\":\"\\u0024(NAME)\"},\"tls\":{}}"
             - name: TEPUI_DEFAULT_POOL_ZONES
               value: "a,b,c"
             - name: TEPUI_DEFAULT_POOL_OBJECT_STORE

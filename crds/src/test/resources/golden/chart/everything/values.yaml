@@ -23,6 +23,8 @@ serviceAccount:
     example.org/owner: shop
 service:
   port: 8080
+defaultPoolTemplate:
+  spec: {tls: {}, podAnnotations: {example.com/name: $(NAME)}}
 defaultPoolZones: [a, b, c]
 defaultPoolObjectStore:
   s3:

@@ -74,6 +74,13 @@ public interface OperatorSettings {
 
     /** Settings for the default pool, which is created for a Table in a namespace without a pool. */
     interface DefaultPool {
+        /** Whether the operator creates default pools. Otherwise a Table waits for its StoragePool. */
+        @WithDefault("true")
+        boolean create();
+
+        /** The {@code spec} of a default pool, as JSON. Its zones and object store override the separate settings. */
+        Optional<String> spec();
+
         /**
          * The zones of a default pool. Defaults to three of the zones that have schedulable nodes, or to a single zone.
          */
@@ -120,9 +127,7 @@ public interface OperatorSettings {
 
     /** Settings for reconciling tables. */
     interface Table {
-        /**
-         * The interval at which item counts are updated, and a table that is missing from its pool is detected.
-         */
+        /** The interval at which item counts are updated, and a table that is missing from its pool is detected. */
         @WithDefault("30s")
         Duration refresh();
 

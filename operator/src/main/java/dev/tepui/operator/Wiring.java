@@ -2,6 +2,7 @@ package dev.tepui.operator;
 
 import dev.tepui.crd.v1alpha1.Authentication;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.apply.AccessApplier;
 import dev.tepui.operator.apply.BackupApplier;
 import dev.tepui.operator.apply.FunctionApplier;
@@ -13,6 +14,7 @@ import dev.tepui.operator.apply.TableResources;
 import dev.tepui.operator.apply.TlsApplier;
 import dev.tepui.operator.backup.BackupSettings;
 import dev.tepui.operator.certificate.Certificates;
+import dev.tepui.operator.desired.DefaultPool;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.metrics.ApiCallMetrics;
 import dev.tepui.operator.metrics.NodeCallMetrics;
@@ -213,7 +215,9 @@ public class Wiring {
     @Singleton
     TableObserver tableObserver(
             NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, OperatorSettings settings, Clock clock) {
-        boolean zonesAreKnown = settings.defaultPool().zones().isPresent();
+        boolean zonesAreKnown = defaultPoolTemplate(settings.defaultPool())
+                .map(spec -> spec.getZones() != null)
+                .orElse(true);
         ResourceRename renaming = new ResourceRename(settings.table().renaming(), clock);
         return new TableObserver(nodes, tokens, claims, renaming, zonesAreKnown, clock);
     }
@@ -240,13 +244,20 @@ public class Wiring {
     @Singleton
     TableReconciler.Settings tableSettings(OperatorSettings settings) {
         return new TableReconciler.Settings(
-                settings.defaultPool().zones().orElse(List.of()),
-                settings.defaultPool()
-                        .objectStore()
-                        .map(json -> Serialization.unmarshal(json, PoolObjectStore.class))
-                        .orElse(null),
+                defaultPoolTemplate(settings.defaultPool()),
                 settings.defaultPool().after(),
                 settings.table().refresh());
+    }
+
+    private static Optional<StoragePoolSpec> defaultPoolTemplate(OperatorSettings.DefaultPool settings) {
+        if (!settings.create()) {
+            return Optional.empty();
+        }
+        PoolObjectStore objectStore = settings.objectStore()
+                .map(json -> Serialization.unmarshal(json, PoolObjectStore.class))
+                .orElse(null);
+        return Optional.of(DefaultPool.template(
+                settings.spec().orElse("{}"), settings.zones().orElse(List.of()), objectStore));
     }
 
     @Produces

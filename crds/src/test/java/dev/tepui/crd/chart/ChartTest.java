@@ -262,14 +262,27 @@ class ChartTest {
     }
 
     @Test
-void shouldTakeTheMonitoringGroupForAllItsKindsUnlessAnyKindIsListed() {
-Chart groupOnly = chart.copyWithApi("monitoring.coreos.com/v1", temporary.resolve("group"));
-Chart oneKind = groupOnly.copyWithApi(MONITORING, temporary.resolve("kind"));
+    void shouldTakeTheMonitoringGroupForAllItsKindsUnlessAnyKindIsListed() {
+        Chart groupOnly = chart.copyWithApi("monitoring.coreos.com/v1", temporary.resolve("group"));
+        Chart oneKind = groupOnly.copyWithApi(MONITORING, temporary.resolve("kind"));
 
-assertThat(kinds(groupOnly.objects())).contains("ServiceMonitor", "PodMonitor", "PrometheusRule");
-assertThat(kinds(oneKind.objects())).contains("ServiceMonitor").doesNotContain("PodMonitor", "PrometheusRule"); }
+        assertThat(kinds(groupOnly.objects())).contains("ServiceMonitor", "PodMonitor", "PrometheusRule");
+        assertThat(kinds(oneKind.objects())).contains("ServiceMonitor").doesNotContain("PodMonitor", "PrometheusRule");
+    }
 
-@Test
+    @Test
+    void shouldNeedNoClusterRolesIfDefaultPoolsHaveZonesOrAreForbidden() {
+        String roles = "rbac.clusterRoles=false";
+        String namespaces = "watchNamespaces[0]=shop";
+
+        assertThat(chart.text(null, roles, namespaces, "defaultPoolTemplate.create=false"))
+                .contains("TEPUI_DEFAULT_POOL_CREATE");
+        assertThat(chart.text(null, roles, namespaces, "defaultPoolTemplate.spec.zones[0].name=a"))
+                .contains("TEPUI_DEFAULT_POOL_SPEC");
+        assertThatThrownBy(() -> chart.objects(roles, namespaces)).hasMessageContaining("defaultPoolZones");
+    }
+
+    @Test
     void shouldRenderAValidDefaultPool() {
         List<JsonNode> objects = chart.objects("defaultPool.enabled=true", "defaultPool.spec.zones[0].name=a");
         Evaluator evaluator = Evaluator.of(Path.of("storagepools.tepui.dev-v1.yaml"));
@@ -291,7 +304,11 @@ assertThat(kinds(oneKind.objects())).contains("ServiceMonitor").doesNotContain("
                 "serviceMonitor.interval=often",
                 "podMonitor.interval=often",
                 "prometheusRule.enabled=perhaps",
-                "defaultPoolZones[0]=Zone_A", "defaultPoolZones={a,b}", "defaultPoolZones={a,b,c,d}",
+                "defaultPoolZones[0]=Zone_A",
+                "defaultPoolTemplate.spec.zones[1].name=b",
+                "defaultPoolTemplate.tls.enabled=true",
+                "defaultPoolZones={a,b}",
+                "defaultPoolZones={a,b,c,d}",
                 "defaultPoolObjectStore.s3.region=eu-central-1",
                 "defaultPoolObjectStore.allowedLocations[0]=exports",
                 "defaultPoolObjectStore.recovery.policy=Restore",

@@ -40,8 +40,11 @@ class CorrectedPoolProcessTest {
      */
     @Test
     void shouldReplaceTheDefaultPoolWithTheUsersPool() throws Exception {
-        try (OperatorUnderTest operator =
-                new OperatorUnderTest(directory, Map.of("TEPUI_DEFAULT_POOL_ZONES", "x,y,z"))) {
+        try (OperatorUnderTest operator = new OperatorUnderTest(
+                directory,
+                Map.of(
+                        "TEPUI_DEFAULT_POOL_SPEC",
+                        "{\"zones\": [{\"name\": \"x\"}, {\"name\": \"y\"}, {\"name\": \"z\"}]}"))) {
             ApiClient api = operator.api();
             api.apply(TABLES + "orders", ORDERS);
             await().atMost(Duration.ofSeconds(90))

@@ -6,8 +6,8 @@ import dev.tepui.admin.AdminCodec;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Autoscaling;
-import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.desired.DefaultPool;
 import dev.tepui.operator.naming.Member;
@@ -50,10 +50,10 @@ public sealed interface TablePlan {
     /**
      * The settings for creating a default pool.
      *
-     * @param zones its zones; empty to use the cluster's zones
+     * @param template its spec; empty if the operator must not create default pools
      * @param tablesUntil Tables created after this time wait, because their pool may be applied together with them
      */
-    record DefaultPools(List<String> zones, PoolObjectStore objectStore, Instant tablesUntil) {}
+    record DefaultPools(Optional<StoragePoolSpec> template, Instant tablesUntil) {}
 
     static TablePlan of(ObservedTable observed, EffectiveDefinition effective, DefaultPools defaultPools) {
         if (observed.pool().isEmpty()) {
@@ -87,6 +87,12 @@ public sealed interface TablePlan {
             return new Wait(
                     ConditionReason.POOL_NOT_FOUND, "There is no StoragePool " + names.name() + " in this namespace.");
         }
+        if (defaultPools.template().isEmpty()) {
+            return new Wait(
+                    ConditionReason.POOL_NOT_FOUND,
+                    "There is no StoragePool " + names.name()
+                            + " in this namespace, and the operator is configured not to create one. Apply it.");
+        }
         if (observed.earlierData().exists()) {
             return new Wait(ConditionReason.EARLIER_DATA_FOUND, PoolHold.ofDefaultPool(observed.earlierData()));
         }
@@ -97,8 +103,8 @@ public sealed interface TablePlan {
                     "There is no StoragePool " + names.name()
                             + " in this namespace; the operator creates one in a few seconds.");
         }
-        return new CreatePool(DefaultPool.of(
-                names.namespace(), defaultPools.objectStore(), defaultPools.zones(), observed.clusterZones()));
+        return new CreatePool(
+                DefaultPool.of(names.namespace(), defaultPools.template().get(), observed.clusterZones()));
     }
 
     private static TablePlan create(ObservedTable observed, PoolAccess access, EffectiveDefinition effective) {

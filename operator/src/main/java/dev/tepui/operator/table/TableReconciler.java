@@ -1,11 +1,10 @@
 package dev.tepui.operator.table;
 
-import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.GlobalTable;
-import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.crd.v1alpha1.TableStatus;
@@ -34,6 +33,7 @@ import dev.tepui.operator.plan.TableDeletion;
 import dev.tepui.operator.plan.TableHold;
 import dev.tepui.operator.plan.TablePlan;
 import dev.tepui.operator.status.Conditions;
+import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.operator.status.MigrationStatusOf;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.RecoveryWindowChange;
@@ -106,17 +106,12 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     /**
      * Settings of the table reconciler.
      *
-     * @param defaultPoolZones the zones of a pool that is created because a Table needs one; empty to use the cluster's
-     * @param defaultPoolObjectStore the object store for the backups of such a pool; null for none
+     * @param defaultPool the template of a pool that is created because a Table needs one; empty to create none
      * @param defaultPoolAfter the age that a Table must reach before such a pool is created
      * @param refresh the interval at which item counts are updated and a table that is missing from the pool is
      *     detected
      */
-    public record Settings(
-            List<String> defaultPoolZones,
-            PoolObjectStore defaultPoolObjectStore,
-            Duration defaultPoolAfter,
-            Duration refresh) {}
+    public record Settings(Optional<StoragePoolSpec> defaultPool, Duration defaultPoolAfter, Duration refresh) {}
 
     public TableReconciler(
             TableObserver observer,
@@ -176,9 +171,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         TableSpec spec = DesiredRegions.in(table, globalTables(table, context));
         EffectiveDefinition effective = EffectiveDefinition.of(spec);
         TablePlan.DefaultPools defaultPools = new TablePlan.DefaultPools(
-                settings.defaultPoolZones(),
-                settings.defaultPoolObjectStore(),
-                clock.instant().minus(settings.defaultPoolAfter()));
+                settings.defaultPool(), clock.instant().minus(settings.defaultPoolAfter()));
         TablePlan plan = TablePlan.of(withHold(observed, spec), effective, defaultPools);
         if (listed.isPresent() && !(plan instanceof TablePlan.Keep)) {
             // A change needs the current state.
@@ -258,11 +251,13 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     }
 
     /** The operator does not see the resource again, so this is its last status. */
-private DeleteControl removeFinalizer(Table table, Context<Table> context) {
-ForeignFinalizers.describe(table, TableNames.FINALIZER).ifPresent(message -> deleting(table, ConditionReason.DELETING, message, context));
-return DeleteControl.defaultDelete(); }
+    private DeleteControl removeFinalizer(Table table, Context<Table> context) {
+        ForeignFinalizers.describe(table, TableNames.FINALIZER)
+                .ifPresent(message -> deleting(table, ConditionReason.DELETING, message, context));
+        return DeleteControl.defaultDelete();
+    }
 
-private DeleteControl delete(Table table, TableDeletion.Delete delete, Context<Table> context) {
+    private DeleteControl delete(Table table, TableDeletion.Delete delete, Context<Table> context) {
         return switch (applier.perform(delete)) {
             case NodeResponse.NotFound<TableState> gone -> removeFinalizer(table, context);
             case NodeResponse.Ok<TableState> ok -> {

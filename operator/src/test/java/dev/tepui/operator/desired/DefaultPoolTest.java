@@ -1,10 +1,16 @@
 package dev.tepui.operator.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +22,8 @@ class DefaultPoolTest {
     }
 
     private static String allowedIn(String template) {
-        return ObjectStoreAccess.environment(DefaultPool.of("shop", store(template), List.of("a"), List.of()))
+        return ObjectStoreAccess.environment(
+                        DefaultPool.of("shop", DefaultPool.template("{}", List.of("a"), store(template)), List.of()))
                 .get(ALLOWED);
     }
 
@@ -37,7 +44,7 @@ class DefaultPoolTest {
     /** An additional variable would restart the pool's members. */
     @Test
     void shouldNotChangeTheEnvironmentOfAnExistingPool() {
-        StoragePool pool = DefaultPool.of("shop", null, List.of("a"), List.of());
+        StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of());
         pool.getSpec().setObjectStore(store("s3: {bucket: shared}"));
 
         assertThat(ObjectStoreAccess.environment(pool)).containsOnlyKeys("TEPUI_OBJECT_STORE");
@@ -45,11 +52,51 @@ class DefaultPoolTest {
 
     @Test
     void shouldPassTheArchiveIntervalOfTheTemplateToTheMembers() {
-        StoragePool pool = DefaultPool.of("shop", null, List.of("a"), List.of());
+        StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of());
         pool.getSpec()
                 .setObjectStore(
                         ObjectStoreAccess.confined(store("s3: {bucket: shared}\narchiveIntervalSeconds: 10"), "shop"));
 
         assertThat(ObjectStoreAccess.environment(pool)).containsEntry("TEPUI_ARCHIVE_SECONDS", "10");
+    }
+
+    @Test
+    void shouldTakeEveryFieldOfTheTemplate() throws IOException {
+        JsonNode spec = Serialization.unmarshal(
+                        Files.readString(Path.of("../crds/src/test/resources/pools/valid-every-field.yaml")),
+                        JsonNode.class)
+                .get("spec");
+
+        StoragePool pool =
+                DefaultPool.of("shop", DefaultPool.template(spec.toString(), List.of("other"), null), List.of());
+
+        assertThat(pool.getSpec())
+                .usingRecursiveComparison()
+                .ignoringFields("objectStore.allowedLocations")
+                .isEqualTo(Serialization.unmarshal(spec.toString(), StoragePoolSpec.class));
+    }
+
+    @Test
+    void shouldCompleteTheTemplateForEachNamespace() {
+        StoragePoolSpec template = DefaultPool.template(
+                "{\"tls\": {}, \"objectStore\": {\"s3\": {\"bucket\": \"own\"}}}",
+                List.of(),
+                store("s3: {bucket: other}"));
+        DefaultPool.of("first", template, List.of());
+
+        StoragePoolSpec spec =
+                DefaultPool.of("shop", template, List.of("x", "y", "z")).getSpec();
+
+        assertThat(spec.getTls().enabled()).isTrue();
+        assertThat(spec.getZones()).hasSize(3);
+        assertThat(spec.getObjectStore().allowedLocations()).containsExactly("own/shop.default");
+    }
+
+    @Test
+    void shouldRejectAMisspelledField() {
+        assertThatThrownBy(() -> DefaultPool.template("{\"tsl\": {}}", List.of(), null))
+                .hasMessageContaining("tsl");
+        assertThatThrownBy(() -> DefaultPool.template("{\"tls\": {\"plain\": \"Closed\"}}", List.of(), null))
+                .hasMessageContaining("\"plain\"");
     }
 }

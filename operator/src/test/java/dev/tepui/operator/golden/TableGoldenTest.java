@@ -9,6 +9,7 @@ import dev.tepui.crd.definition.CreateTableRequest;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.desired.TableFromCreateTable;
@@ -92,7 +93,11 @@ class TableGoldenTest {
             files.check(outputs);
             return;
         }
-        TablePlan plan = TablePlan.of(observed, effective, new TablePlan.DefaultPools(List.of(), null, NOW));
+        Optional<StoragePoolSpec> template =
+                files.optionalInput("create-pools", Boolean.class).orElse(true)
+                        ? Optional.of(new StoragePoolSpec())
+                        : Optional.empty();
+        TablePlan plan = TablePlan.of(observed, effective, new TablePlan.DefaultPools(template, NOW));
         Optional<NodeResponse<TableState>> declared = declare(plan, files.optionalInput("answer", ObjectNode.class));
         TableStatus status = TableStatusOf.compute(observed, plan, declared, effective.advice(), NOW);
         outputs.put("plan", plan(plan));
