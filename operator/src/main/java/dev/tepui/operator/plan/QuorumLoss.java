@@ -1,17 +1,21 @@
 package dev.tepui.operator.plan;
 
-import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.QuorumState.StalledReplica;
 import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.admin.StoppedGroup;
 import dev.tepui.operator.desired.Fingerprint;
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -113,8 +117,10 @@ public record QuorumLoss(
         }
         RecoveryPlan plan = plan(epoch + 1, members, survivors);
         String token = token(observed.statuses(), plan, survivors, lost);
-        Optional<String> obstacle = obstacle(members, withoutReplica, stopped).or(() -> crashLoops(observed));
-return Optional.of(new QuorumLoss(survivors, withoutReplica, lost, obstacle, plan, token));
+        Optional<String> obstacle = obstacle(members, withoutReplica, stopped)
+                .or(() -> repairs(members, survivors.keySet()))
+                .or(() -> crashLoops(observed));
+        return Optional.of(new QuorumLoss(survivors, withoutReplica, lost, obstacle, plan, token));
     }
 
     private static boolean hasReplicas(NodeStatus node) {
@@ -127,7 +133,7 @@ return Optional.of(new QuorumLoss(survivors, withoutReplica, lost, obstacle, pla
                 .forEach(groups::add);
         members.values().forEach(node -> groups.addAll(node.quorum().replicas()));
         groups.removeAll(ObservedPool.groupsLedBy(members.values()));
-return groups;
+        return groups;
     }
 
     private static List<String> voters(NodeStatus node, int group) {
@@ -163,16 +169,42 @@ return groups;
         return supported ? Optional.empty() : Optional.of("It requires pool version " + SUPPORTED_SINCE + ".");
     }
 
-    /** A member reports a poison entry only after several crashes, and has all its data meanwhile. */
-private static Optional<String> crashLoops(ObservedPool observed) {
-List<String> crashing = observed.unreachableMembers().stream().filter(name -> {
-MemberPod pod = observed.pods().get(name);
-return pod != null && pod.crashing() && !pod.leaves(); }).toList();
-return crashing.isEmpty() ? Optional.empty() : Optional.of("These members have crashed, but still have their volumes: " + NameList.of(crashing)
-+ ". If a poison entry is the cause, they report it after at most three crashes."
-+ " Otherwise see docs/quorum-loss.md#troubleshooting."); }
+    /** A repair that waits for quorum is no obstacle, because only a forced recovery may be able to end that wait. */
+    private static Optional<String> repairs(Map<String, NodeStatus> members, Set<Integer> groups) {
+        List<String> repairing = members.keySet().stream()
+                .filter(host -> isRepairing(members.get(host), groups))
+                .map(Member::podOf)
+                .toList();
+        return repairing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Damaged replicas on " + NameList.of(repairing)
+                        + " are being repaired, which may restore quorum.");
+    }
 
-private static String token(
+    private static boolean isRepairing(NodeStatus node, Set<Integer> groups) {
+        return node.integrity() != null
+                && node.integrity().damage().stream()
+                        .filter(damage -> IntegrityState.Damage.REPAIRING.equals(damage.state()))
+                        .anyMatch(
+                                damage -> damage.groups().isEmpty() || !Collections.disjoint(damage.groups(), groups));
+    }
+
+    /** A member reports a poison entry only after several crashes, and has all its data meanwhile. */
+    private static Optional<String> crashLoops(ObservedPool observed) {
+        List<String> crashing = observed.unreachableMembers().stream()
+                .filter(name -> {
+                    MemberPod pod = observed.pods().get(name);
+                    return pod != null && pod.crashing() && !pod.leaves();
+                })
+                .toList();
+        return crashing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("These members have crashed, but still have their volumes: " + NameList.of(crashing)
+                        + ". If a poison entry is the cause, they report it after at most three crashes."
+                        + " Otherwise see docs/quorum-loss.md#troubleshooting.");
+    }
+
+    private static String token(
             List<NodeStatus> responses, RecoveryPlan plan, Map<Integer, Survivor> survivors, SortedSet<String> lost) {
         Map<String, String> facts = new TreeMap<>(Map.of("lost", String.join(",", lost)));
         responses.stream().filter(NodeStatus::formed).forEach(node -> facts.put("pool", node.poolId()));

@@ -1,14 +1,9 @@
 package dev.tepui.operator.plan;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import dev.tepui.operator.observe.MemberPod;
-import org.junit.jupiter.api.DynamicTest;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.TestFactory;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tepui.admin.AdminCodec;
+import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.QuorumState;
 import dev.tepui.admin.QuorumState.StalledReplica;
@@ -19,13 +14,19 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /** A pool with the catalogue and group 0. */
 class ForcedRecoveryTest {
@@ -34,7 +35,8 @@ class ForcedRecoveryTest {
     private final StoragePool pool = new StoragePool();
     private final Map<String, NodeResponse<NodeStatus>> members = new TreeMap<>();
     private final Map<String, MemberPod> pods = new TreeMap<>();
-private int poolVersion = 10;
+    private int poolVersion = 10;
+    private List<IntegrityState.Damage> damage = List.of();
 
     @BeforeEach
     void loseTwoOfThree() {
@@ -165,7 +167,7 @@ private int poolVersion = 10;
     }
 
     @TestFactory
-Stream<DynamicTest> shouldNotOfferARecoveryWhileAMemberCrashLoops() {
+    Stream<DynamicTest> shouldNotOfferARecoveryWhileAMemberCrashLoops() {
         return CaseTable.tests("""
             state: {terminated: {exitCode: 3}}                                  |            | false
             state: {waiting: {}}, lastState: {terminated: {exitCode: 70}}       |            | false
@@ -176,15 +178,33 @@ Stream<DynamicTest> shouldNotOfferARecoveryWhileAMemberCrashLoops() {
             state: {terminated: {exitCode: 137}}                                |            | true
             state: {terminated: {exitCode: 65}}                                 |            | true
             """, cells -> {
-Pod pod = new KubernetesSerialization().unmarshal("metadata: {name: a}\nstatus: {containerStatuses: [{" + cells[0] + "}]}", Pod.class);
-pod.getMetadata().setDeletionTimestamp(cells[1]);
-pods.put("a", MemberPod.of(pod));
-confirm();
+            Pod pod = new KubernetesSerialization()
+                    .unmarshal("metadata: {name: a}\nstatus: {containerStatuses: [{" + cells[0] + "}]}", Pod.class);
+            pod.getMetadata().setDeletionTimestamp(cells[1]);
+            pods.put("a", MemberPod.of(pod));
+            confirm();
 
-assertThat(decide().plan().isPresent()).isEqualTo(Boolean.parseBoolean(cells[2]));
-}); }
+            assertThat(decide().plan().isPresent()).isEqualTo(Boolean.parseBoolean(cells[2]));
+        });
+    }
 
-private static StalledReplica log(int group, long term, long index) {
+    @Test
+    void shouldNotOfferARecoveryOfAGroupThatIsBeingRepaired() {
+        reportsDamage(IntegrityState.Damage.REPAIRING);
+        confirm();
+        assertThat(loss().obstacle().orElseThrow()).contains("on b are being repaired");
+        assertThat(decide().plan()).isEmpty();
+
+        reportsDamage(IntegrityState.Damage.WAITING);
+        assertThat(decide().plan()).as("the repair needs the lost member").isPresent();
+    }
+
+    private void reportsDamage(String state) {
+        damage = List.of(new IntegrityState.Damage("file", List.of(0), null, "scrub", 0, state, null, null));
+        stalls("b", 0, log(-1, 2, 10));
+    }
+
+    private static StalledReplica log(int group, long term, long index) {
         return new StalledReplica(group, term, index, 1_000);
     }
 
@@ -207,11 +227,13 @@ private static StalledReplica log(int group, long term, long index) {
                 Map.of("version", 1, "groups", List.of(Map.of("cell", 0))),
                 "quorum",
                 quorum,
+                "integrity",
+                Map.of("damage", damage),
                 "groups",
                 quorum.replicas().stream()
                         .map(group -> Map.of("group", group, "role", role, "peers", peers))
                         .toList());
-        members.put(host, new NodeResponse.Ok<>(new ObjectMapper().convertValue(status, NodeStatus.class)));
+        members.put(host, new NodeResponse.Ok<>(AdminCodec.readResponse(AdminCodec.write(status), NodeStatus.class)));
     }
 
     private void confirm() {
