@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -132,8 +133,9 @@ class ArchitectureTest {
         check(noClasses()
                 .that(not(resideInAPackage(BASE + ".node")).and(not(resideInAPackage(BASE + ".group.store.rocksdb"))))
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage(BASE + ".group.store.rocksdb"));
+                // The Raft log is a RocksDB database, too.
+                .dependOnClassesThat(
+                        resideInAPackage(BASE + ".group.store.rocksdb").and(not(simpleName("RocksFiles")))));
         check(noClasses()
                 .that(not(resideInAPackage(BASE + ".node")).and(not(resideInAPackage(BASE + ".group.consensus.raft"))))
                 .should()

@@ -1,6 +1,7 @@
 package dev.tepui.e2e.chaos;
 
 import dev.tepui.e2e.client.DynamoDbClients;
+import dev.tepui.e2e.client.SimpleTables;
 import dev.tepui.e2e.scenario.Ledger;
 import java.time.Duration;
 import java.util.List;
@@ -10,9 +11,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
-import software.amazon.awssdk.services.dynamodb.model.BillingMode;
-import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 
 /** Plays rounds with consecutive seeds on one pool, and meanwhile watches for exits and outages. */
 final class ChaosRun {
@@ -42,18 +40,7 @@ final class ChaosRun {
     /** Returns after the last seed, or throws at the first failure. */
     void play(LongStream seeds) throws InterruptedException, ExecutionException {
         try (DynamoDbClient retrying = DynamoDbClients.of(pool.healthyMembers().getFirst())) {
-            retrying.createTable(table -> table.tableName(LEDGER_TABLE)
-                    .attributeDefinitions(AttributeDefinition.builder()
-                            .attributeName("pk")
-                            .attributeType("S")
-                            .build())
-                    .keySchema(KeySchemaElement.builder()
-                            .attributeName("pk")
-                            .keyType("HASH")
-                            .build())
-                    .billingMode(BillingMode.PAY_PER_REQUEST));
-            retrying.waiter()
-                    .waitUntilTableExists(table -> table.tableName(LEDGER_TABLE), DynamoDbClients::pollQuickly);
+            SimpleTables.create(retrying, LEDGER_TABLE);
             List<DynamoDbClient> clients =
                     pool.healthyMembers().stream().map(pool::client).toList();
             try (Ledger ledger = Ledger.paced(clients, LEDGER_TABLE);

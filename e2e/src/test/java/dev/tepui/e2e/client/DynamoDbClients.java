@@ -2,14 +2,21 @@ package dev.tepui.e2e.client;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import javax.net.ssl.TrustManager;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.waiters.WaiterOverrideConfiguration;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
@@ -97,6 +104,28 @@ public final class DynamoDbClients {
                 .region(Region.US_EAST_1)
                 .credentialsProvider(CREDENTIALS)
                 .httpClientBuilder(poolingHttpClient(PATIENCE))
+                .build();
+    }
+
+    /** A client with the SDK's default retries, for a name that resolves to several members, like a Service. */
+    public static DynamoDbClient balancing(List<InetSocketAddress> members, ExecutionInterceptor observer) {
+        DnsResolver shuffled = new SystemDefaultDnsResolver() {
+            @Override
+            public InetAddress[] resolve(String host) {
+                InetAddress[] all =
+                        members.stream().map(InetSocketAddress::getAddress).toArray(InetAddress[]::new);
+                Collections.shuffle(Arrays.asList(all));
+                return all;
+            }
+        };
+        return DynamoDbClient.builder()
+                .endpointOverride(URI.create("http://" + members.getFirst().getHostString() + ":"
+                        + members.getFirst().getPort()))
+                .region(Region.US_EAST_1)
+                .credentialsProvider(CREDENTIALS)
+                .httpClientBuilder(
+                        poolingHttpClient(PATIENCE).dnsResolver(shuffled).connectionTimeToLive(Duration.ofSeconds(2)))
+                .overrideConfiguration(configuration -> configuration.addExecutionInterceptor(observer))
                 .build();
     }
 

@@ -56,6 +56,7 @@ import java.util.function.UnaryOperator;
  * @param archiveMillis TEPUI_ARCHIVE_SECONDS: the interval at which changes are copied to the object store, default 60
  * @param archiveBacklogBytes TEPUI_ARCHIVE_BACKLOG_BYTES: the maximum space on the data volume for changes that are not
  *     yet archived, default 0, which means a tenth of the volume
+ * @param verificationMillis TEPUI_VERIFICATION_INTERVAL_HOURS: the time within which all data is verified, default 168
  * @param migrationSources TEPUI_ALLOWED_MIGRATION_SOURCES: where migrations may use the pod's AWS identity, default all
  */
 public record Configuration(
@@ -89,6 +90,7 @@ public record Configuration(
         ObjectStoreSettings objectStore,
         long archiveMillis,
         long archiveBacklogBytes,
+        long verificationMillis,
         AllowedSources migrationSources) {
 
     /** TCP ports. {@code raft}, {@code admin} and {@code lambda} are 0 if the port is not served. */
@@ -196,6 +198,7 @@ public record Configuration(
                 ObjectStoreSettings.from(read, region),
                 1_000 * read.number("TEPUI_ARCHIVE_SECONDS", 60, 1, 3_600),
                 read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50),
+                3_600_000 * read.number("TEPUI_VERIFICATION_INTERVAL_HOURS", 168, 1, 8_760),
                 AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "*")));
         if (!read.problems.isEmpty()) {
             throw new InvalidException(read.problems);

@@ -2,12 +2,17 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.raft.LogSalvage;
 import dev.tepui.storage.group.consensus.raft.PoolIdentity;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.consensus.raft.RaftSettings;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
+import dev.tepui.storage.group.scrub.SmallFiles;
+import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.group.statemachine.state.AppliedPosition;
 import dev.tepui.storage.group.store.Compactions;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.rocksdb.RocksLibrary;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
@@ -20,6 +25,9 @@ import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.admission.Work;
+import dev.tepui.storage.pool.damage.Incident;
+import dev.tepui.storage.pool.damage.Incidents;
+import dev.tepui.storage.pool.damage.Quarantine;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
@@ -27,6 +35,8 @@ import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import java.io.File;
 import java.util.List;
+import java.util.function.Predicate;
+import org.rocksdb.Statistics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,22 +77,50 @@ final class DataFiles implements Engines {
         return RocksStore.open(
                 directory.store(),
                 new StoreLimits(memory.storeCacheBytes(), memory.writeBufferBytes(), 0, reserveBytes),
-                ring);
+                ring,
+                directory.incidents());
     }
 
     private RaftConsensus openConsensus(Placements placements) {
+        RaftSettings settings = RaftSettings.of(
+                        directory.raft(),
+                        configuration.address(),
+                        configuration.self().host(),
+                        configuration.ports().raft())
+                .encryptedWith(ring);
+        salvageLogIfDamaged(settings);
         try {
             return new RaftConsensus(
-                    RaftSettings.of(
-                                    directory.raft(),
-                                    configuration.address(),
-                                    configuration.self().host(),
-                                    configuration.ports().raft())
-                            .encryptedWith(ring),
-                    new PoolIdentity(configuration.pool(), directory::poolId, placements::poolVersion, tls.members()));
+                    settings,
+                    new PoolIdentity(configuration.pool(), directory::poolId, placements::poolVersion, tls.members()),
+                    directory.incidents());
         } catch (IllegalStateException notListening) {
             throw new PortException(notListening.getMessage() + " (Raft port)");
         }
+    }
+
+    private void salvageLogIfDamaged(RaftSettings settings) {
+        Incidents incidents = directory.incidents();
+        Predicate<Incident> inLog =
+                incident -> incident.isPresent() && incident.damage().extent() == Damage.Extent.LOG;
+        LogSalvage salvage = new LogSalvage(settings, group -> AppliedPosition.of(store, group));
+        if (incidents.all().stream().anyMatch(inLog)
+                && salvage.tryReplace(new Quarantine(incidents).newFolder(), incidents.hasOtherCopies())) {
+            incidents.advance(inLog, Incident.Stage.SET_ASIDE);
+        }
+    }
+
+    @Override
+    public List<VerifiableFiles> verifiableFiles() {
+        return List.of(
+                store.verifiableFiles(),
+                consensus.verifiableFiles(),
+                SmallFiles.of(configuration.dataDirectory(), () -> {
+                    directory.verifyFiles();
+                    if (ring != null) {
+                        ring.verifyFiles(directory.incidents());
+                    }
+                }));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.tepui.storage.node;
 import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
+import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.node.metrics.WritePathMetrics;
@@ -40,6 +41,11 @@ public interface Engines extends AutoCloseable {
 
     /** Returns the files that encryption at rest covers. */
     List<EncryptedFiles> encryptedFiles();
+
+    /** Returns the files that the scrubber checks. */
+    default List<VerifiableFiles> verifiableFiles() {
+        return List.of();
+    }
 
     /** Returns the members to which this one is connected without TLS. */
     List<String> plaintextPeers();

@@ -1,9 +1,9 @@
 package dev.tepui.storage.node;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.bulk.BulkPutAuthorizer;
-import dev.tepui.storage.api.operation.TableUsageObserver;
-import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.encrypted.MissingKeys;
@@ -19,6 +19,7 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.node.admin.AdminToken;
+import dev.tepui.storage.node.admin.IntegrityAdmin;
 import dev.tepui.storage.node.admin.ProbeAdmin;
 import dev.tepui.storage.node.admin.StatusReport;
 import dev.tepui.storage.node.admin.StatusSections;
@@ -31,7 +32,9 @@ import dev.tepui.storage.node.mounted.CredentialsFile;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
+import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.load.LoadMeter;
 import dev.tepui.storage.pool.membership.Membership;
@@ -48,7 +51,9 @@ import dev.tepui.storage.pool.provisioning.OperatorProvisioning;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.pool.repair.Scrubber;
 import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.prometheus.client.CollectorRegistry;
@@ -58,7 +63,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A storage node. Wires the components together and starts and stops them in order.
@@ -98,6 +102,8 @@ public final class Node implements AutoCloseable {
     private final BackgroundWork work;
     private final LoadMeter load;
     private final AccessControl access;
+    private final Incidents incidents;
+    private final IntegrityAdmin integrity;
     private volatile Listeners ports;
     private volatile List<String> failures = List.of();
     private volatile boolean stopping;
@@ -127,6 +133,10 @@ public final class Node implements AutoCloseable {
         counters = new TableScopedMetrics(metrics, machine::epochMillis);
         service = new ServiceReadiness(scheduler::nowMillis);
         refreshing = PeriodicTask.of("status-refresh", REFRESH_MILLIS, scheduler, this::refresh);
+        incidents = new Incidents(
+                configuration.dataDirectory(),
+                machine::epochMillis,
+                configuration.members().zones().size() > 1);
         // Loading the API model takes as long as opening the data, so both run in parallel.
         CompletableFuture<ApiModel> model = CompletableFuture.supplyAsync(
                 Api::loadModel, task -> machine.newThread("api-model", task).start());
@@ -135,8 +145,8 @@ public final class Node implements AutoCloseable {
             ExternalCredentials credentials =
                     Configuration.load(() -> CredentialsFile.watch(configuration.credentialsFile(), scheduler));
             tls = configuration.tls().open(configuration.self().host());
-            NodeDirectory directory = closing.add(
-                    NodeDirectory.open(configuration.dataDirectory(), configuration.pool(), configuration.node()));
+            NodeDirectory directory = closing.add(NodeDirectory.open(
+                    configuration.dataDirectory(), configuration.pool(), configuration.node(), incidents));
             encryption = FileEncryption.open(directory, configuration.encryption());
             // The node assumes the initial placement until it learns the actual one.
             Placements placements = new Placements(
@@ -163,10 +173,12 @@ public final class Node implements AutoCloseable {
                     workLimits(),
                     source -> network.openSource(source, credentials, pool.clock()::timestampMillis));
             pool.locals().onChanges(work.deliveries()::changed);
+            integrity = integrity(directory);
             listenForMembers();
             registerMetrics();
             ports = closing.add(network.listen(endpoints(token, model.join(), provisioning, sinks)));
         } catch (RuntimeException failure) {
+            incidents.reportFailedStart(failure);
             closing.closeAll();
             throw failure;
         }
@@ -185,6 +197,14 @@ public final class Node implements AutoCloseable {
                 cpus,
                 configuration.region(),
                 () -> readiness().ready()));
+    }
+
+    private IntegrityAdmin integrity(NodeDirectory directory) {
+        long interval = configuration.verificationMillis();
+        Pacer pacer = pool.router().admission().budget().pacer(Work.SCRUB);
+        Scrubber scrubber = new Scrubber(engines.verifiableFiles(), directory.scrub(), interval, scheduler, pacer);
+        closing.add(scrubber::close);
+        return new IntegrityAdmin(incidents, pool.repairs(), scrubber, interval);
     }
 
     private BackgroundWork.Parts workParts(
@@ -239,7 +259,7 @@ public final class Node implements AutoCloseable {
                 objectStores,
                 regions,
                 access.access(),
-                new Requests(),
+                new ServedRequests(service, counters.requests()),
                 extension.adaptation(pool.groups()));
     }
 
@@ -271,6 +291,7 @@ public final class Node implements AutoCloseable {
         new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics).register(admin.routes());
         admin.addPoolRoutes(pool.backups(objectStores.ofPool() != null), definitions, scheduler);
         addStatusSections(admin.status());
+        integrity.register(admin.routes(), admin.status());
         return admin.endpoint(token, this::tlsState, service);
     }
 
@@ -358,6 +379,7 @@ public final class Node implements AutoCloseable {
         work.start();
         startStoreCheck();
         load.start();
+        integrity.scrubber().start();
         Membership membership = pool.membership();
         membership.start();
         if (configuration.autoBootstrap() && membership.poolId().isEmpty()) {
@@ -373,7 +395,11 @@ public final class Node implements AutoCloseable {
                     if (failure == null) {
                         serving.complete(null);
                     } else {
-                        serving.completeExceptionally(failure);
+                        try {
+                            incidents.reportFailedStart(failure);
+                        } finally {
+                            serving.completeExceptionally(failure);
+                        }
                     }
                 });
     }
@@ -398,7 +424,7 @@ public final class Node implements AutoCloseable {
 
     /** Completes with the reason when the process must be restarted. */
     public CompletionStage<String> restartRequired() {
-        return ports.restartRequired();
+        return ports.restartRequired().applyToEither(pool.repairs().restartRequired(), reason -> reason);
     }
 
     private void refresh() {
@@ -455,20 +481,6 @@ public final class Node implements AutoCloseable {
         encryption.close();
         refreshing.close();
         closing.closeAll();
-    }
-
-    /** Counts requests and records that clients reach this node. */
-    private final class Requests implements RequestObserver {
-        @Override
-        public void responded(String operation, String table, String result, long nanos) {
-            service.recordRequest(TimeUnit.NANOSECONDS.toMillis(nanos));
-            counters.requests().responded(operation, table, result, nanos);
-        }
-
-        @Override
-        public TableUsageObserver usage() {
-            return counters.requests().usage();
-        }
     }
 
     /** Waits for a startup or shutdown step. Failures during shutdown are reported elsewhere. */

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.PendingBootstrap;
+import dev.tepui.storage.group.statemachine.StoredGroup;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
@@ -28,6 +29,7 @@ import dev.tepui.storage.pool.membership.RecoveryStates;
 import dev.tepui.storage.pool.membership.ReplicaStates;
 import dev.tepui.storage.pool.placement.LocalReplicas;
 import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.pool.repair.RepairableGroups;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +42,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /** Holds the state machines of this node's replicas and serves reads from them. Thread-safe. */
-public final class LocalGroups implements LocalReplicas, ReplicaStates, RecoveryStates {
+public final class LocalGroups implements LocalReplicas, ReplicaStates, RecoveryStates, RepairableGroups {
     private static final Catalogue NO_TABLES = new Catalogue(0, Collections.emptySortedMap());
 
     private final Store store;
@@ -69,6 +71,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     private volatile ChangeListener changes = (group, table) -> {};
     private volatile Runnable catalogueListener = () -> {};
     private volatile Runnable split = () -> {};
+    private volatile Set<Integer> avoided = Set.of();
 
     /** Notified when a group has recorded new changes of a table. Must not block. */
     public interface ChangeListener {
@@ -373,7 +376,25 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     @Override
     public boolean serves(int group) {
         Local local = local(group);
-        return local != null && local.serves && local.machine.hasCompleteState();
+        return local != null && local.serves && local.machine.hasCompleteState() && !avoided.contains(group);
+    }
+
+    @Override
+    public void avoidReads(Set<Integer> groups) {
+        avoided = groups;
+    }
+
+    @Override
+    public Optional<Shard> owned(int group) {
+        return Optional.ofNullable(local(group))
+                .map(local -> local.machine)
+                .filter(machine -> machine.applied().index() > 0)
+                .map(GroupStateMachine::owned);
+    }
+
+    @Override
+    public StoredGroup stored(int group) {
+        return new StoredGroup(store, shard(group));
     }
 
     @Override

@@ -19,7 +19,6 @@ import dev.tepui.storage.pool.insights.HotKeyCollector;
 import dev.tepui.storage.pool.insights.KeyCounters;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.load.LoadReports;
-import dev.tepui.storage.pool.membership.CatchUpTracker;
 import dev.tepui.storage.pool.membership.ForcedRecovery;
 import dev.tepui.storage.pool.membership.LeadershipBalancer;
 import dev.tepui.storage.pool.membership.Membership;
@@ -35,16 +34,12 @@ import dev.tepui.storage.pool.placement.RetryLimits;
 import dev.tepui.storage.pool.placement.Router;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.poison.PoisonEntries;
-import dev.tepui.storage.pool.poison.StoppedReplicas;
 import dev.tepui.storage.pool.protection.ProtectedGroups;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.pool.protection.VectorWrites;
+import dev.tepui.storage.pool.repair.ReplicaRepairs;
 import dev.tepui.storage.task.Machine;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
@@ -86,18 +81,14 @@ public final class PoolMember implements AutoCloseable {
     private final Machine machine;
     private final ExecutorService readers;
     private final ExecutorService searchers;
-    private final ExecutorService blocking;
+
     private final MessageDispatcher messages = new MessageDispatcher();
     private final LocalGroups locals;
     private final Router router;
     private final LocalVectors vectors;
     private final ResourcePressure resourcePressure;
     private final Groups groups;
-    private final CatchUpTracker catchUp;
-    private final Membership membership;
-    private final ForcedRecovery recovery;
-    private final StoppedReplicas stopped;
-    private final PoisonEntries poisonEntries;
+    private final ReplicaSupervision supervision;
     private final LoadReports loads;
     private final LeadershipBalancer leadership;
     private final Tables tables;
@@ -112,7 +103,7 @@ public final class PoolMember implements AutoCloseable {
         machine = parts.scheduler().machine();
         readers = machine.newPool("read", READ_THREADS, READS_WAITING_MAX);
         searchers = machine.newPool("search", machine.processors(), READS_WAITING_MAX);
-        blocking = machine.newPool("membership", 1, Integer.MAX_VALUE);
+
         Consensus consensus = parts.consensus();
         Placements placements = parts.placements();
         locals = new LocalGroups(new LocalGroups.Parts(
@@ -132,23 +123,7 @@ public final class PoolMember implements AutoCloseable {
                 parts.volume(),
                 vectors::areNearlyFull));
         groups = protectedGroups();
-        catchUp = new CatchUpTracker(router::barrier, locals::appliedIndex, parts.scheduler());
-        locals.setCatchUpTracker(catchUp);
-        stopped = new StoppedReplicas(
-                locals, consensus, parts.store(), parts.directory().poison());
-        Membership.Parts members = new Membership.Parts(
-                placements,
-                parts.self(),
-                parts.directory(),
-                consensus,
-                stopped,
-                parts.scheduler(),
-                blocking,
-                parts.ready());
-        membership = new Membership(members);
-        recovery = new ForcedRecovery(members, locals);
-        poisonEntries = new PoisonEntries(members, stopped, locals::catalogue);
-        locals.onSplit(membership::onSplit);
+        supervision = new ReplicaSupervision(parts, locals, router);
         loads = new LoadReports(new LoadReports.Parts(
                 placements,
                 parts.self(),
@@ -158,7 +133,7 @@ public final class PoolMember implements AutoCloseable {
                 parts.cpus(),
                 locals::readingNanos,
                 resourcePressure::disk));
-        leadership = new LeadershipBalancer(members, loads::leader);
+        leadership = new LeadershipBalancer(supervision.members, loads::leader);
         tables = newTables();
         clock = new PoolClock(new PoolClock.Parts(
                 placements.get().members(),
@@ -178,8 +153,7 @@ public final class PoolMember implements AutoCloseable {
 
     private void registerHandlers() {
         new ForwardedRequests(router).registerHandlers(messages);
-        membership.registerHandlers(messages);
-        poisonEntries.registerHandlers(messages);
+        supervision.registerHandlers(messages);
         clock.registerHandlers(messages);
         resourcePressure.registerHandlers(messages);
         capacityClient.registerHandlers(messages);
@@ -282,8 +256,7 @@ public final class PoolMember implements AutoCloseable {
 
     /** Starts monitoring the pool's leaders, clocks and disks. {@link Membership#start} joins the pool. */
     public void start() {
-        recovery.start();
-        poisonEntries.start();
+        supervision.start();
         leadership.start();
         clock.start();
         resourcePressure.start();
@@ -302,50 +275,30 @@ public final class PoolMember implements AutoCloseable {
 
     /** Returns the readiness of this node's replicas, and updates which local groups serve reads. */
     public Readiness readiness() {
-        Optional<String> isolation = recovery.isolation();
-        if (isolation.isPresent()) {
-            locals.stopServing();
-            return Readiness.not(isolation.get());
-        }
-        List<Replica.Status> replicas = replicas();
-        // A client may send requests as soon as this node reports ready, so the replicas must serve by then.
-        locals.refresh(replicas);
-        Set<Integer> poisoned = stopped.entries().keySet();
-        List<Integer> expected = new ArrayList<>(membership.localGroups());
-        expected.removeAll(poisoned);
-        Readiness readiness = Readiness.of(membership.phase(), expected, replicas, catchUp::wasCaughtUp)
-                .withStopped(poisoned)
-                .withDisk(parts.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
-        if (readiness.ready()) {
-            return readiness;
-        }
-        locals.serveStalled(replicas, parts.consensus().recovery().stalled());
-        return expected.stream().allMatch(locals::serves) ? readiness.servingReads() : readiness;
+        return supervision.readiness();
     }
 
     /** Whether a forced recovery has excluded this member. */
     public boolean isFenced() {
-        return recovery.isFenced();
+        return recovery().isFenced();
     }
 
     /** Why only a restart of the process can help; empty when all is well. */
     public List<String> failures() {
-        if (recovery.isFenced()) {
-            return List.of("a forced recovery has fenced this member; it deletes its data at the next start");
-        }
-        return replicas().stream()
-                .filter(Readiness::isFailed)
-                .map(replica -> Replica.nameOf(replica.group()) + " has failed; see the member's log")
-                .toList();
+        return supervision.failures();
     }
 
     /** This member's part in forced recoveries. */
     public ForcedRecovery recovery() {
-        return recovery;
+        return supervision.recovery;
     }
 
     public PoisonEntries poisonEntries() {
-        return poisonEntries;
+        return supervision.poisonEntries;
+    }
+
+    public ReplicaRepairs repairs() {
+        return supervision.repairs;
     }
 
     /** Whether the leader of a group is on this node. */
@@ -362,10 +315,7 @@ public final class PoolMember implements AutoCloseable {
 
     /** This node's replicas, by group. */
     public List<Replica.Status> replicas() {
-        return parts.consensus().replicas().stream()
-                .map(Replica::status)
-                .sorted(Comparator.comparingInt(Replica.Status::group))
-                .toList();
+        return supervision.replicas();
     }
 
     /** Returns access to all groups for client requests. Writes that add data are rejected while space is low. */
@@ -391,7 +341,7 @@ public final class PoolMember implements AutoCloseable {
 
     /** Returns the pool ID. Throws {@link Groups.UnavailableException} until this node has joined a pool. */
     public String poolId() {
-        return membership
+        return membership()
                 .poolId()
                 .orElseThrow(() -> new Groups.UnavailableException("the pool has not bootstrapped yet"));
     }
@@ -436,7 +386,7 @@ public final class PoolMember implements AutoCloseable {
 
     /** Returns the component that joins the pool and maintains this node's membership. */
     public Membership membership() {
-        return membership;
+        return supervision.membership;
     }
 
     /** Returns the balancer of group leadership. */
@@ -480,18 +430,14 @@ public final class PoolMember implements AutoCloseable {
         resourcePressure.close();
         tokenBuckets.close();
         loads.close();
-        catchUp.close();
-        membership.close();
-        recovery.close();
-        poisonEntries.close();
+        supervision.stop();
         router.close();
     }
 
     @Override
     public void close() {
-        blocking.shutdownNow();
+        supervision.close();
         readers.shutdownNow();
         searchers.shutdownNow();
-        stopped.closeFiles();
     }
 }

@@ -7,10 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.SystemTest;
+import dev.tepui.storage.group.store.DamagedFiles;
 import dev.tepui.storage.task.DirectoryTrees;
 import io.vertx.core.json.JsonArray;
-import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -53,15 +52,6 @@ class PoolProcessTest {
     }
 
     /** Corrupts the middle of the file. */
-    private static void damage(Path path) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-            file.seek(file.length() / 2);
-            int old = file.read();
-            file.seek(file.length() / 2);
-            file.write(old ^ 1);
-        }
-    }
-
     @Test
     void shouldLoseNothingWhenANodeIsKilledReturnsAndLosesItsDisk() throws Exception {
         pool.createTable();
@@ -75,7 +65,7 @@ class PoolProcessTest {
         writer.awaitMore(50);
         System.out.printf("50 writes after kill -9 within %d ms%n", (System.nanoTime() - killed) / 1_000_000);
 
-        damage(nodes.get(1).raftLog());
+        DamagedFiles.flipMiddleByte(nodes.get(1).raftLog());
         nodes.get(1).start();
         pool.awaitReady(nodes.get(1));
         assertThat(nodes.get(1).log())

@@ -97,4 +97,9 @@ public interface Consensus extends AutoCloseable {
     /** Transfers this node's leaderships, then stops the replicas and closes the port. Blocks. Idempotent. */
     @Override
     void close();
+
+    /** See {@link StoppedLog#canResume}. Blocks. */
+    default boolean canResume(int group, StateMachine state) {
+        return recovery().log(group).canResume(state);
+    }
 }

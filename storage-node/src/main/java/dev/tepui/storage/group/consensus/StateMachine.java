@@ -92,4 +92,9 @@ public interface StateMachine {
      * same directory, which it leaves unchanged.
      */
     Position importFrom(Path directory);
+
+    /** False during an import, after an interrupted one, and after the state was discarded. */
+    default boolean hasCompleteState() {
+        return true;
+    }
 }

@@ -4,13 +4,24 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * The Raft log of a replica that is not running; only {@link #reaches} may be called while it runs. All methods block.
- */
+/** The Raft log of a replica that is not running; only its positions may be read while it runs. All methods block. */
 public interface StoppedLog {
 
     /** The index of the last entry; 0 if there is none. */
     long lastIndex();
+
+    /** The commands up to this index may have been purged. */
+    default long snapshotIndex() {
+        return 0;
+    }
+
+    /** Whether a replica can continue from this state. Otherwise the store has lost what the log builds on. */
+    default boolean canResume(StateMachine state) {
+        long applied = state.applied().index();
+        return state.hasCompleteState()
+                && applied >= snapshotIndex()
+                && (applied > 0 || lastIndex() == 0 || state.canBeReplayed());
+    }
 
     /** Whether the log has a position, and every command between it and a state that has applied {@code applied}. */
     boolean reaches(long applied, StateMachine.Position position);

@@ -1,5 +1,9 @@
 package dev.tepui.storage.group.encryption;
 
+import dev.tepui.storage.group.scrub.SmallFiles;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.EncodingException;
 import java.nio.file.Path;
@@ -57,6 +61,7 @@ public final class KeyRing {
     private final Path source;
     private final KeyService service;
     private final Map<KeyName, StoredKey> keys = new ConcurrentHashMap<>();
+    private final Set<KeyName> destroyed = ConcurrentHashMap.newKeySet();
     private volatile PoolKeys poolKeys;
     /** Includes the keys that this process was given earlier, so that it can still read what they protect. */
     private volatile PoolKeys known;
@@ -127,10 +132,10 @@ public final class KeyRing {
                     + wanted(content) + ", but " + was + ". Restore the key to the Secret that the pool's"
                     + " spec.encryption names. Nothing was changed.");
         } catch (EncodingException | NumberFormatException damaged) {
-            throw new StoreException(
-                    "the key " + files.directory().resolve(file) + " is damaged: " + damaged.getMessage()
-                            + ". Nothing was changed. Move the data directory away: the member then rejoins and"
-                            + " receives its data from the other members.",
+            Path path = files.directory().resolve(file);
+            throw new DamageException(
+                    new Damage(Damage.Extent.DIRECTORY, Damage.Finder.STARTUP, path),
+                    "the key " + path + " is damaged: " + damaged.getMessage() + ". Nothing was changed.",
                     damaged);
         }
     }
@@ -177,6 +182,28 @@ public final class KeyRing {
         return kept.key().open(place, value);
     }
 
+    /**
+     * Returns a key's file. Empty if this process has destroyed the key, whose values an old snapshot may still see.
+     */
+    public Optional<Path> expectedFile(KeyName name) {
+        return files == null || destroyed.contains(name)
+                ? Optional.empty()
+                : Optional.of(files.directory().resolve(name.toString()));
+    }
+
+    /** Rewrites the key files that differ from the keys in memory. Blocks. */
+    public void verifyFiles(DamageReports reports) {
+        for (KeyName name : names()) {
+            keys.computeIfPresent(name, (same, kept) -> {
+                SmallFiles.verify(
+                        files.directory().resolve(name.toString()),
+                        kept.wrapped().encode(),
+                        reports);
+                return kept;
+            });
+        }
+    }
+
     /** Returns the names of all keys. */
     public Set<KeyName> names() {
         return Set.copyOf(keys.keySet());
@@ -190,6 +217,7 @@ public final class KeyRing {
 
     /** Destroys a key, which makes everything encrypted with it unreadable. It must not be in use for writing. */
     public void destroy(KeyName name) {
+        destroyed.add(name);
         if (keys.remove(name) != null && files != null) {
             files.delete(name.toString());
         }

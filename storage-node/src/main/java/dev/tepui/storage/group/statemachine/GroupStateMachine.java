@@ -351,6 +351,7 @@ public final class GroupStateMachine implements StateMachine {
             throw new EncodingException(
                     "snapshot of group " + manifest.group() + " in " + directory + " given to group " + shard.group());
         }
+        store.verifyFiles(directory, manifest.files());
         Shard replaced = stored().replacedBy(manifest, rules.ownership().shard());
         // Advance the counter even after an interrupted import, to invalidate the reads that began since then.
         int begun = imports + (hasCompleteState() ? 1 : 2);
@@ -384,10 +385,12 @@ public final class GroupStateMachine implements StateMachine {
         return stored().itemBytes(rules.ownership().shard());
     }
 
-    /**
-     * Returns whether the local state is a valid state of the group; false during an import and after an interrupted
-     * one.
-     */
+    /** The hashes that the group owns now. Thread-safe. */
+    public Shard owned() {
+        return rules.ownership().shard();
+    }
+
+    @Override
     public boolean hasCompleteState() {
         return isComplete(imports);
     }

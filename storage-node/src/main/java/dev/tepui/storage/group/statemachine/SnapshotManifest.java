@@ -2,6 +2,8 @@ package dev.tepui.storage.group.statemachine;
 
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
@@ -48,7 +50,8 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
         try {
             bytes = Files.readAllBytes(directory.resolve(FILE));
         } catch (IOException e) {
-            throw new StoreException("cannot read the manifest of the snapshot in " + directory, e);
+            Damage damage = new Damage(Damage.Extent.FILE, Damage.Finder.SNAPSHOT, directory.resolve(FILE));
+            throw new DamageException(damage, "cannot read the manifest of the snapshot in " + directory, e);
         }
         // A newer layout may have another checksum, and must not be reported as damage.
         int version = new BinaryReader(bytes).getByte();

@@ -4,10 +4,13 @@ import dev.tepui.storage.group.consensus.StateMachine.Position;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Pacer;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -26,7 +29,7 @@ import java.util.List;
  *
  * @param shard see {@link Shard#of}
  */
-record StoredGroup(Store store, Shard shard) {
+public record StoredGroup(Store store, Shard shard) {
     Position exportTo(Path directory) {
         try (Store.Snapshot view = store.snapshot()) {
             Position position = AppliedPosition.of(view, shard.group());
@@ -69,6 +72,35 @@ record StoredGroup(Store store, Shard shard) {
         batch.delete(Family.META, StoreLayout.bootstrap(shard.group()));
         store.write(batch);
         store.flush();
+    }
+
+    /** Marks the state of a closed replica as incomplete, so that it is never used again. Reads none of its items. */
+    public void abandon() {
+        if (AppliedPosition.of(store, shard.group()).index() > 0) {
+            WriteBatch batch = new WriteBatch();
+            ImportMarker.save(
+                    batch, presentHashes(HashOwnership.of(store, shard).shard()), shard);
+            store.write(batch);
+            store.flush();
+        }
+    }
+
+    /** Reads the whole state, which checks all checksums, and returns its log index. */
+    public long readAll(Pacer pacer) {
+        try (Store.Snapshot view = store.snapshot()) {
+            if (ImportMarker.of(view, shard) != null) {
+                throw new OperationalException("group " + shard.group() + " has no complete state");
+            }
+            for (Store.Range range :
+                    GroupRanges.of(HashOwnership.of(view, shard).shard(), view)) {
+                try (Cursor cursor = view.scanOnce(range.family(), range.from(), range.to())) {
+                    while (cursor.next()) {
+                        pacer.paceBytes(cursor.value().length);
+                    }
+                }
+            }
+            return AppliedPosition.of(view, shard.group()).index();
+        }
     }
 
     /** Estimates the disk space of the items with the given hashes. */

@@ -1,5 +1,7 @@
 package dev.tepui.storage.group.store;
 
+import java.util.stream.Stream;
+
 /**
  * The column families of a node's store, each a sorted key space. There are few on purpose: keys include the table's
  * id, so a new table needs no new family (a thousand RocksDB column families take 76 MB and 1.8 s to open).
@@ -36,5 +38,13 @@ public enum Family {
     /** The family's name in the data directory. */
     public String diskName() {
         return diskName;
+    }
+
+    /** The inverse of {@link #diskName}. */
+    public static Family named(String diskName) {
+        return Stream.of(values())
+                .filter(family -> family.diskName.equals(diskName))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("unknown family " + diskName));
     }
 }

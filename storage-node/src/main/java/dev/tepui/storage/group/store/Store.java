@@ -46,6 +46,24 @@ public interface Store extends ReadView, AutoCloseable {
      */
     List<String> exportRanges(Snapshot view, List<Range> ranges, Path directory);
 
+    /** Reads exported files completely, and throws a {@link DamageException} if one is damaged. */
+    default void verifyFiles(Path directory, List<String> files) {}
+
+    /**
+     * Deletes a damaged table file and all other data in its range, which no running replica may own. Durable on
+     * return.
+     *
+     * @return false if the file cannot be deleted on its own
+     */
+    default boolean tryDiscard(Damage tableFile) {
+        return true;
+    }
+
+    /** Whether damage has left the store in a state that only a restart of the process ends. Does not block. */
+    default boolean needsRestart() {
+        return false;
+    }
+
     /**
      * Adds the entries of exported files. The target ranges must be empty and must not be written to during the import.
      * The source files are left in place. Each file is durable on return; a crash during the import may leave only some

@@ -4,7 +4,7 @@ package dev.tepui.storage.group.store;
  * Thrown when the local disk has failed, is full, or holds data that this version cannot read. The affected replica
  * must stop.
  */
-public final class StoreException extends RuntimeException {
+public sealed class StoreException extends RuntimeException permits DamageException {
     private final boolean unwritable;
 
     /** Creates the exception with a message for an administrator. */

@@ -24,6 +24,8 @@ public enum Work {
     EXPIRY,
     /** Builds an HNSW index. */
     HNSW,
+    /** Checks the member's files. */
+    SCRUB,
     /** Exports and sends a Raft snapshot. */
     SNAPSHOT,
     /** Flushes and compacts the store. */

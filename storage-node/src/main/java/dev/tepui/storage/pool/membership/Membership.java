@@ -92,13 +92,13 @@ public final class Membership {
 
     private volatile boolean closed;
 
-    public Membership(Parts parts) {
+    public Membership(Parts parts, StateSources sources) {
         this.parts = parts;
         MembershipClient calls = new MembershipClient(parts);
         this.responses = new MembershipResponder(parts);
         this.bootstrap = new PoolBootstrap(parts, calls, this::onBlockingThread, () -> closed, this::startReplicas);
         this.replicas = new ReplicaLifecycle(parts, calls);
-        this.reconciler = new ReplicaReconciler(parts, calls, replicas, () -> closed);
+        this.reconciler = new ReplicaReconciler(parts, calls, replicas, sources, () -> closed);
         this.reconciliation = new PeriodicTask(
                         "replica-reconciliation", FOLLOW_MILLIS, parts.scheduler(), this::reconcileOnBlockingThread)
                 .withRetryDelay(RETRY_MILLIS);

@@ -1,6 +1,12 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.scrub.SmallFiles;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.pool.damage.Incident;
+import dev.tepui.storage.pool.damage.Incidents;
+import dev.tepui.storage.pool.damage.Quarantine;
 import dev.tepui.storage.pool.membership.DataDirectoryException.Kind;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.DurableFiles;
@@ -14,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A node's data directory, locked by this process. On disk, never change:
@@ -28,6 +35,9 @@ import java.util.List;
  * scratch/ what is sorted while archives are read; emptied at each start
  * attempts/ the parts of jobs that the process is running; may be deleted
  * poison/  log entries that have failed to apply
+ * damage   the damage that has been found; may be deleted
+ * damaged/ unusable files, until other members have verified their copies
+ * scrub    the progress of the scrubber; may be deleted
  * hnsw/    saved HNSW indexes; may be deleted
  * rights   what roles in Kubernetes have allowed last; may be deleted
  * </pre>
@@ -40,10 +50,12 @@ public final class NodeDirectory implements AutoCloseable {
 
     private final Path root;
     private final FileChannel lockFile;
+    private final Incidents incidents;
     private volatile NodeRecord node;
     private volatile RecoveryRecord recovery = RecoveryRecord.NONE;
 
-    private NodeDirectory(Path root, FileChannel lockFile) {
+    private NodeDirectory(Path root, FileChannel lockFile, Incidents incidents) {
+        this.incidents = incidents;
         this.root = root;
         this.lockFile = lockFile;
     }
@@ -54,17 +66,38 @@ public final class NodeDirectory implements AutoCloseable {
      * @throws DataDirectoryException if it cannot or must not be used; nothing has been changed in that case
      */
     public static NodeDirectory open(Path root, String pool, String node) {
-        FileChannel lockFile = lock(root);
-        NodeDirectory directory = new NodeDirectory(root, lockFile);
+        return open(root, pool, node, new Incidents(root, () -> 0, false));
+    }
+
+    /** The same, but sets damaged contents aside if other members have copies. */
+    public static NodeDirectory open(Path root, String pool, String node, Incidents incidents) {
+        NodeDirectory directory = new NodeDirectory(root, lock(root), incidents);
         try {
-            directory.readRecovery();
-            directory.node = directory.read(pool, node);
+            incidents.load();
+            directory.node = directory.readOrSetAside(pool, node);
             // Saved for a new node too, before anything else writes here, because data without this file is rejected.
             directory.save(directory.node);
             return directory;
         } catch (RuntimeException rejected) {
             directory.close();
             throw rejected;
+        }
+    }
+
+    private NodeRecord readOrSetAside(String pool, String name) {
+        Path reading = root.resolve("recovery");
+        try {
+            readRecovery();
+            reading = root.resolve("node");
+            return read(pool, name);
+        } catch (DataDirectoryException e) {
+            if (e.kind() != Kind.DAMAGED || !incidents.hasOtherCopies()) {
+                throw e;
+            }
+            Damage damage = new Damage(Damage.Extent.DIRECTORY, Damage.Finder.STARTUP, reading);
+            incidents.reportFailedStart(new DamageException(damage, e.getMessage(), e));
+            readRecovery();
+            return read(pool, name);
         }
     }
 
@@ -91,16 +124,24 @@ public final class NodeDirectory implements AutoCloseable {
     /** Empties the directory of a fenced member. The record goes last, so that a crash repeats the deletion. */
     private void readRecovery() {
         Path file = root.resolve("recovery");
+        List<Path> parts = List.of(store(), raft(), keys(), attempts(), poison(), hnsw(), root.resolve("node"));
         try {
-            RecoveryRecord found = Files.exists(file) ? RecoveryRecord.decode(Files.readAllBytes(file)) : recovery;
+            new Quarantine(incidents)
+                    .clearDamagedParts(
+                            store(),
+                            keys(),
+                            Stream.concat(parts.stream(), Stream.of(file)).toList());
+            RecoveryRecord found =
+                    Files.exists(file) ? RecoveryRecord.decode(Files.readAllBytes(file)) : RecoveryRecord.NONE;
             if (!found.isFenced()) {
                 recovery = found;
                 return;
             }
-            for (Path part : List.of(store(), raft(), keys(), attempts(), poison(), hnsw(), root.resolve("node"))) {
+            for (Path part : parts) {
                 DirectoryTrees.delete(part);
             }
             DurableFiles.syncDirectory(root);
+            incidents.advance(Incident::isPresent, Incident.Stage.REBUILDING);
             Files.delete(file);
         } catch (IOException e) {
             throw new DataDirectoryException(
@@ -116,8 +157,7 @@ public final class NodeDirectory implements AutoCloseable {
                     throw new DataDirectoryException(
                             Kind.DAMAGED,
                             "the data directory " + root + " holds data but no file 'node'. Without that file, the"
-                                    + " member cannot use the data safely. Move the directory's contents away: the"
-                                    + " member then rejoins and receives its data from the other members");
+                                    + " member cannot use the data safely");
                 }
                 return NodeRecord.unformed(pool, name);
             }
@@ -131,9 +171,7 @@ public final class NodeDirectory implements AutoCloseable {
             boolean holdsData = !found.joined().isEmpty() || !found.arriving().isEmpty();
             if (holdsData && !(Files.exists(store()) && Files.exists(raft()))) {
                 throw new DataDirectoryException(
-                        Kind.DAMAGED,
-                        "a part of the data directory " + root + " is missing ('store' or 'raft'). Move the rest away:"
-                                + " the member then rejoins and receives its data from the other members");
+                        Kind.DAMAGED, "a part of the data directory " + root + " is missing ('store' or 'raft')");
             }
             return found;
         } catch (MalformedInputException e) {
@@ -141,6 +179,23 @@ public final class NodeDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new DataDirectoryException(
                     Kind.UNUSABLE, "the data directory " + root + " cannot be read: " + FailureText.of(e), e);
+        }
+    }
+
+    /** Returns the file with the progress of the scrubber. */
+    public Path scrub() {
+        return root.resolve("scrub");
+    }
+
+    public Incidents incidents() {
+        return incidents;
+    }
+
+    /** Rewrites the files that differ from the records in memory. Blocks. */
+    public synchronized void verifyFiles() {
+        SmallFiles.verify(root.resolve("node"), node.encode().getBytes(StandardCharsets.UTF_8), incidents);
+        if (!recovery.equals(RecoveryRecord.NONE)) {
+            SmallFiles.verify(root.resolve("recovery"), recovery.encode(), incidents);
         }
     }
 

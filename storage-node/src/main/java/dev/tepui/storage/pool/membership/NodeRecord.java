@@ -68,8 +68,8 @@ public record NodeRecord(
     }
 
     /** Whether the node is a member of a group, as far as it knows. */
-    boolean holds(int group) {
-        return joined.contains(group) || bootstrap.contains(group);
+    public boolean holds(int group) {
+        return joined.contains(group) || bootstrap != null && bootstrap.contains(group);
     }
 
     /** Whether the node has, or may have, a replica of a group with a higher number. */
@@ -83,8 +83,8 @@ public record NodeRecord(
      * Returns the groups whose local replica may have voted or acknowledged entries. Each must either run or be removed
      * properly.
      */
-    Set<Integer> replicas() {
-        return with(with(joined, bootstrap), arriving);
+    public Set<Integer> replicas() {
+        return with(with(joined, bootstrap == null ? Set.of() : bootstrap), arriving);
     }
 
     NodeRecord formedAs(String id, Origin how, Set<Integer> bootstrapped) {
@@ -199,7 +199,7 @@ public record NodeRecord(
     /** Parses the output of {@link #encode}. Throws {@link DataDirectoryException} for any other text. */
     static NodeRecord decode(String text) {
         String first = text.lines().findFirst().orElse("");
-        if (!first.startsWith(MAGIC + " ")) {
+        if (!first.matches(MAGIC + " \\d+")) {
             throw damaged("it does not start with '" + MAGIC + "'");
         }
         String format = first.substring(MAGIC.length() + 1);

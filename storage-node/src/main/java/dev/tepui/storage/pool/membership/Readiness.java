@@ -97,6 +97,11 @@ public record Readiness(List<String> reasons, boolean lacksOnlyLeaders, boolean 
                 : stillInService(groups.stream().map(group -> Replica.nameOf(group) + " is stopped at a poison entry"));
     }
 
+    /** Returns the result for a node with damaged data. It forwards the affected requests. */
+    public Readiness withDamage(boolean awaitsRepair) {
+        return awaitsRepair ? stillInService(Stream.of("damaged data awaits repair")) : this;
+    }
+
     private Readiness stillInService(Stream<String> more) {
         List<String> all = Stream.concat(more, reasons.stream()).toList();
         return new Readiness(all, ready() || lacksOnlyLeaders, isStalled);

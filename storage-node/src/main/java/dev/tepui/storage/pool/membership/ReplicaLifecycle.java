@@ -6,9 +6,13 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +31,9 @@ final class ReplicaLifecycle {
     private final Membership.Parts parts;
     private final MembershipClient calls;
     private final SplitBootstrapper bootstraps;
+
+    /** The groups whose replicas have their logs and votes, but cannot run because their state is lost. */
+    private final Set<Integer> stateless = new ConcurrentSkipListSet<>();
 
     ReplicaLifecycle(Membership.Parts parts, MembershipClient calls) {
         this.parts = parts;
@@ -79,11 +86,32 @@ final class ReplicaLifecycle {
     }
 
     boolean isHere(int group) {
-        return record().holds(group) || isLearner(group);
+        return record().holds(group) && !stateless.contains(group) || isLearner(group);
+    }
+
+    /** Returns a live, thread-safe view. */
+    Set<Integer> stateless() {
+        return Collections.unmodifiableSet(stateless);
+    }
+
+    /** Gives a replica a new state, unless it no longer lacks one. The next reconciliation starts it. */
+    void importState(int group, Path export) {
+        if (stateless.contains(group) && record().replicas().contains(group)) {
+            try {
+                long index = parts.replicas().open(group).importFrom(export).index();
+                LOG.info("copied the state of a replica group={} index={}", group, index);
+            } finally {
+                parts.replicas().close(group);
+            }
+            stateless.remove(group);
+        }
     }
 
     /** Starts a replica that is, or may by now be, in its group's configuration from its existing data. */
     void resume(int group) {
+        if (stateless.contains(group)) {
+            return;
+        }
         startReplica(group, record().bootstrap().contains(group));
         if (isHere(group)) {
             parts.replicas().joined(group);
@@ -96,8 +124,7 @@ final class ReplicaLifecycle {
      */
     void restart(int group) {
         bootstraps.clearOrigins(parts.placement().get(), group);
-        parts.consensus().forget(group);
-        parts.replicas().remove(group);
+        forget(group);
         parts.directory().save(record().withArriving(group));
         startReplica(group, false);
     }
@@ -115,10 +142,34 @@ final class ReplicaLifecycle {
         List<String> learners = initial ? addresses(placement.learners(group)) : List.of();
         Optional<StateMachine> opened = parts.replicas().openToRun(group);
         try {
-            opened.ifPresent(state -> parts.consensus().start(new GroupSpec(group, voters, learners, state)));
+            if (opened.isPresent() && hasLostState(group, opened.get())) {
+                awaitState(group);
+                return;
+            }
+            BooleanSupplier isOnlyCopy = () ->
+                    group != Replica.CATALOGUE && calls.otherHolders(group).isEmpty();
+            opened.map(state -> new OnlyCopyStateMachine(group, state, isOnlyCopy))
+                    .ifPresent(state -> parts.consensus().start(new GroupSpec(group, voters, learners, state)));
         } catch (RuntimeException failure) {
             parts.replicas().close(group);
             throw failure;
+        }
+    }
+
+    /** Without other holders nothing can restore the state, and starting the replica reports that. */
+    private boolean hasLostState(int group, StateMachine state) {
+        return !parts.consensus().canResume(group, state)
+                && !calls.otherHolders(group).isEmpty();
+    }
+
+    private void awaitState(int group) {
+        LOG.warn("the store lacks the state of a replica; restoring it from the other members group={}", group);
+        parts.replicas().close(group);
+        if (isLearner(group)) {
+            forget(group);
+            startReplica(group, false);
+        } else {
+            stateless.add(group);
         }
     }
 
@@ -138,6 +189,7 @@ final class ReplicaLifecycle {
         parts.directory().save(record().without(group));
         parts.consensus().forget(group);
         parts.replicas().remove(group);
+        stateless.remove(group);
     }
 
     /**

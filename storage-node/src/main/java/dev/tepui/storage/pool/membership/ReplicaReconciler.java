@@ -5,7 +5,10 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +33,15 @@ final class ReplicaReconciler {
     private final ReplicaRejoiner rejoin;
     private final ReplicaRemover departure;
     private final VoterRepair repair;
+    private final StateSources sources;
 
     ReplicaReconciler(
-            Membership.Parts parts, MembershipClient calls, ReplicaLifecycle replicas, BooleanSupplier closed) {
+            Membership.Parts parts,
+            MembershipClient calls,
+            ReplicaLifecycle replicas,
+            StateSources sources,
+            BooleanSupplier closed) {
+        this.sources = sources;
         this.parts = parts;
         this.replicas = replicas;
         this.repair = new VoterRepair(parts, calls);
@@ -45,6 +54,8 @@ final class ReplicaReconciler {
                         replicas::isArriving,
                         replicas::restart,
                         replicas::markJoined,
+                        replicas.stateless()::contains,
+                        this::copyState,
                         parts.blocking(),
                         parts.scheduler()),
                 parts.self().address(),
@@ -115,8 +126,7 @@ final class ReplicaReconciler {
             }
             placement.groupsTouching(parts.self()).forEach(this::win);
             Set<Integer> touching = Set.copyOf(placement.groupsTouching(parts.self()));
-            parts.consensus().replicas().stream()
-                    .map(Replica::group)
+            Stream.concat(parts.consensus().replicas().stream().map(Replica::group), replicas.stateless().stream())
                     .filter(group -> placement.knows(group) && group != placement.plannedChild())
                     .filter(group -> !touching.contains(group) && !rejoin.isInFlight(group))
                     .forEach(departure::leave);
@@ -137,9 +147,17 @@ final class ReplicaReconciler {
     private void win(int group) {
         if (!replicas.isHere(group)
                 && !departure.isInFlight(group)
+                && sources.mayRejoin(group)
                 && replicas.bootstraps().mayAcquire(parts.placement().get(), group, rejoin::isInFlight)) {
             rejoin.rejoin(group);
         }
+    }
+
+    private CompletionStage<Void> copyState(int group) {
+        return sources.copyState(
+                group,
+                export -> CompletableFuture.runAsync(() -> replicas.importState(group, export), parts.blocking())
+                        .join());
     }
 
     private boolean isWanted(int group) {

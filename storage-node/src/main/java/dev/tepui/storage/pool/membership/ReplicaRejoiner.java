@@ -11,9 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,11 +41,18 @@ import org.slf4j.event.Level;
  * restarts from its data, since the group may need its vote, and continues with the third step; without that record the
  * group starts over. Failed steps are retried. Only a few groups rejoin at a time, so that snapshots do not crowd out
  * the pool's work.
+ *
+ * <p>A replica that has lost only its state may be needed for the quorum that would remove it. It then copies the state
+ * from another member, and keeps its log and its identity.
  */
 final class ReplicaRejoiner {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRejoiner.class);
     private static final int GROUPS_AT_ONCE = 3;
     private static final long PAUSE_MILLIS = 300;
+
+    /** These take longer than an election. */
+    private static final int ATTEMPTS_BEFORE_COPY = 15;
+
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
     /** Joining includes a snapshot transfer. If it takes longer, the request is retried and keeps waiting. */
@@ -58,6 +67,8 @@ final class ReplicaRejoiner {
      * @param begun whether the local replica has been started without members and is running
      * @param start starts the local replica; blocks
      * @param note records that a group is here; blocks
+     * @param lacksState whether the local replica has lost only its state
+     * @param copyState tries to restore that state
      */
     record Steps(
             MembershipClient calls,
@@ -67,6 +78,8 @@ final class ReplicaRejoiner {
             IntPredicate begun,
             IntConsumer start,
             IntConsumer note,
+            IntPredicate lacksState,
+            IntFunction<CompletionStage<Void>> copyState,
             Executor blocking,
             Scheduler scheduler) {}
 
@@ -126,6 +139,19 @@ final class ReplicaRejoiner {
         nextGroup();
     }
 
+    /** Whatever the outcome, the next reconciliation continues. */
+    private void copyState(int group) {
+        steps.copyState().apply(group).whenComplete((copied, failure) -> {
+            if (failure != null) {
+                LOG.warn(
+                        "cannot copy the state of a group; retrying group={} reason={}",
+                        group,
+                        FailureText.of(failure));
+            }
+            end(group);
+        });
+    }
+
     private void leave(int group, String leader, int attempt) {
         requestChange(
                 group,
@@ -161,8 +187,18 @@ final class ReplicaRejoiner {
             end(group);
             return;
         }
+        if (kind == MessageKind.ADD && steps.lacksState().test(group)) {
+            end(group);
+            return;
+        }
         if (kind == MessageKind.ADD && steps.leads().test(group)) {
             then.run();
+            return;
+        }
+        if (kind == MessageKind.REMOVE
+                && attempt >= ATTEMPTS_BEFORE_COPY
+                && steps.lacksState().test(group)) {
+            copyState(group);
             return;
         }
         List<String> others = steps.calls().otherHolders(group);

@@ -64,7 +64,11 @@ public enum MessageKind {
     /** Requests a part of an exported file. */
     STATE_CHUNK(93),
     /** Asks a member to delete its export for the sender. */
-    STATE_RELEASE(94);
+    STATE_RELEASE(94),
+    /** Asks a member which of its replicas are intact. */
+    REPLICA_HEALTH(110),
+    /** Asks a member to read its whole replica of a group. */
+    REPLICA_CHECK(111);
 
     private static final CodeTable<MessageKind> CODES = CodeTable.of(MessageKind.class, kind -> kind.code);
 

@@ -125,6 +125,10 @@ final class WriteCall extends RoutedCall<Reply> {
     }
 
     private void onReply(byte[] bytes) {
+        if (bytes.length == 0) {
+            fail(true, "the write has met damaged data; see the status of the pool");
+            return;
+        }
         Reply reply;
         try {
             reply = CommandCodec.decodeReply(bytes);

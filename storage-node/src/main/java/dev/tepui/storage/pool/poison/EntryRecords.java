@@ -1,5 +1,7 @@
 package dev.tepui.storage.pool.poison;
 
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
@@ -43,7 +45,12 @@ final class EntryRecords {
                 throw new EncodingException("unknown version " + version);
             }
             return in.getList(each -> new Recorded(PoisonEntry.get(each), each.getCode(EntryState.CODES)));
-        } catch (IOException | EncodingException e) {
+        } catch (EncodingException e) {
+            throw new DamageException(
+                    new Damage(Damage.Extent.DIRECTORY, Damage.Finder.STARTUP, file),
+                    "cannot read " + file + ": " + e.getMessage(),
+                    e);
+        } catch (IOException e) {
             throw new StoreException("cannot read " + file + ": " + FailureText.of(e), e);
         }
     }

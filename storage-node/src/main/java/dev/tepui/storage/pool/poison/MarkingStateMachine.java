@@ -1,8 +1,8 @@
 package dev.tepui.storage.pool.poison;
 
+import dev.tepui.storage.group.consensus.ForwardingStateMachine;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.StoreException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -11,9 +11,8 @@ import java.util.function.LongConsumer;
  * also marked in advance if it was in the log at the start. A new entry costs nothing, and is marked at its second
  * crash.
  */
-final class MarkingStateMachine implements StateMachine {
+final class MarkingStateMachine extends ForwardingStateMachine {
 
-    private final StateMachine state;
     private final CrashMarker marker;
     private final long lastIndexAtStart;
     private final LongConsumer acknowledged;
@@ -24,7 +23,7 @@ final class MarkingStateMachine implements StateMachine {
      * @param acknowledged receives the last index of each batch that the replica has applied as its proposer
      */
     MarkingStateMachine(StateMachine state, CrashMarker marker, long lastIndexAtStart, LongConsumer acknowledged) {
-        this.state = state;
+        super(state);
         this.marker = marker;
         this.lastIndexAtStart = lastIndexAtStart;
         this.acknowledged = acknowledged;
@@ -37,7 +36,7 @@ final class MarkingStateMachine implements StateMachine {
             marker.write(CrashMarker.Suspects.of(entries));
         }
         try {
-            List<byte[]> replies = state.apply(entries);
+            List<byte[]> replies = super.apply(entries);
             if (isReplay) {
                 marker.clear();
             }
@@ -55,38 +54,8 @@ final class MarkingStateMachine implements StateMachine {
     }
 
     @Override
-    public void arrived(Arrival arrival) {
-        state.arrived(arrival);
-    }
-
-    @Override
     public void lead(long term) {
         ledTerm = term;
-        state.lead(term);
-    }
-
-    @Override
-    public boolean canBeReplayed() {
-        return state.canBeReplayed();
-    }
-
-    @Override
-    public Position applied() {
-        return state.applied();
-    }
-
-    @Override
-    public Position flush() {
-        return state.flush();
-    }
-
-    @Override
-    public Position exportTo(Path directory) {
-        return state.exportTo(directory);
-    }
-
-    @Override
-    public Position importFrom(Path directory) {
-        return state.importFrom(directory);
+        super.lead(term);
     }
 }

@@ -48,7 +48,7 @@ public final class PoisonEntries implements Worker {
     private final StoppedReplicas replicas;
     private final Supplier<Catalogue> catalogue;
     private final ExecutorService poller;
-    private final ExecutorService exporter;
+
     private final StateCopy copy;
     private final PeriodicTask polling;
 
@@ -57,14 +57,13 @@ public final class PoisonEntries implements Worker {
 
     private int rebuilds;
 
-    public PoisonEntries(Membership.Parts parts, StoppedReplicas replicas, Supplier<Catalogue> catalogue) {
+    public PoisonEntries(
+            Membership.Parts parts, StoppedReplicas replicas, StateCopy copy, Supplier<Catalogue> catalogue) {
         this.parts = parts;
         this.replicas = replicas;
         this.catalogue = catalogue;
         poller = parts.scheduler().machine().newPool("poison-entries", 1, Integer.MAX_VALUE);
-        exporter = parts.scheduler().machine().newPool("state-export", 1, Integer.MAX_VALUE);
-        copy = new StateCopy(replicas, parts.consensus().messenger(), parts.self(), exporter);
-        copy.deleteLeftovers();
+        this.copy = copy;
         polling = new PeriodicTask("poison-entries", POLL_MILLIS, parts.scheduler(), this::poll)
                 .withLongRuns()
                 .withRetryDelay(RETRY_MILLIS);
@@ -72,7 +71,6 @@ public final class PoisonEntries implements Worker {
 
     public void registerHandlers(MessageDispatcher messages) {
         messages.register(this::respond, MessageKind.ENTRY_STATE, MessageKind.ENTRY_HOLD);
-        copy.registerHandlers(messages);
     }
 
     @Override
@@ -84,7 +82,6 @@ public final class PoisonEntries implements Worker {
     public void close() {
         polling.close();
         poller.shutdownNow();
-        exporter.shutdownNow();
     }
 
     /** The groups that are stopped on this member. Does not block. */
@@ -146,7 +143,8 @@ public final class PoisonEntries implements Worker {
         }
         report(stop(entry, source.host(), null));
         try {
-            copy.fetch(entry, source, export -> change(() -> replicas.rebuild(entry, export)));
+            copy.fetch(entry.group(), entry.index(), source, export -> change(() -> replicas.rebuild(entry, export)))
+                    .join();
         } catch (RuntimeException e) {
             report(stop(entry, source.host(), "The copy has failed and is retried; see the member's log."));
             throw e;

@@ -7,6 +7,7 @@ import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.pool.MemberList;
+import dev.tepui.storage.pool.membership.Membership;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.DirectoryTrees;
@@ -20,24 +21,43 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Copies a group's exported state from another member. Raft cannot send this snapshot, because the group may have no
  * quorum without its stopped replicas.
- *
- * @param exporter runs the requests of other members
  */
-record StateCopy(StoppedReplicas replicas, Messenger messenger, MemberList.Member self, Executor exporter) {
+public final class StateCopy implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 1 << 20;
 
     /** As for a Raft snapshot. A request may also wait for another member's export. */
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-    void registerHandlers(MessageDispatcher messages) {
+    private final StoppedReplicas replicas;
+    private final Messenger messenger;
+    private final MemberList.Member self;
+    private final ExecutorService exporter;
+    private final ExecutorService downloader;
+
+    public StateCopy(Membership.Parts parts, StoppedReplicas replicas) {
+        this.replicas = replicas;
+        messenger = parts.consensus().messenger();
+        self = parts.self();
+        exporter = parts.scheduler().machine().newPool("state-export", 1, Integer.MAX_VALUE);
+        downloader = parts.scheduler().machine().newPool("state-download", 1, Integer.MAX_VALUE);
+        deleteLeftovers();
+    }
+
+    @Override
+    public void close() {
+        exporter.shutdownNow();
+        downloader.shutdownNow();
+    }
+
+    public void registerHandlers(MessageDispatcher messages) {
         messages.register(
                 message -> CompletableFuture.supplyAsync(() -> respond(message), exporter),
                 MessageKind.STATE_EXPORT,
@@ -46,7 +66,7 @@ record StateCopy(StoppedReplicas replicas, Messenger messenger, MemberList.Membe
     }
 
     /** Deletes the files of an earlier process. */
-    void deleteLeftovers() {
+    private void deleteLeftovers() {
         try {
             DirectoryTrees.delete(root());
         } catch (IOException e) {
@@ -54,13 +74,18 @@ record StateCopy(StoppedReplicas replicas, Messenger messenger, MemberList.Membe
         }
     }
 
-    /** Downloads a state that includes the entry, and passes its directory to {@code importer}. Blocks. */
-    void fetch(PoisonEntry entry, MemberList.Member source, Consumer<Path> importer) {
+    /** Downloads a state that includes an entry, and passes its directory to {@code importer}, which may block. */
+    public CompletableFuture<Void> fetch(int group, long index, MemberList.Member source, Consumer<Path> importer) {
+        return CompletableFuture.runAsync(() -> fetchNow(group, index, source, importer), downloader);
+    }
+
+    private void fetchNow(int group, long index, MemberList.Member source, Consumer<Path> importer) {
         Path directory = root().resolve("download");
         try {
             try {
                 Files.createDirectories(directory);
-                byte[] listing = send(source, entry.put(request(MessageKind.STATE_EXPORT)));
+                byte[] listing = send(
+                        source, request(MessageKind.STATE_EXPORT).putInt(group).putLong(index));
                 for (String name : new BinaryReader(listing).getList(BinaryReader::getString)) {
                     download(source, name, child(directory, name));
                 }
@@ -106,19 +131,19 @@ record StateCopy(StoppedReplicas replicas, Messenger messenger, MemberList.Membe
                 return chunk(child(directory, in.getString()), in.getLong());
             }
             DirectoryTrees.delete(directory);
-            return kind == MessageKind.STATE_EXPORT ? export(PoisonEntry.get(in), directory) : new byte[0];
+            return kind == MessageKind.STATE_EXPORT ? export(in.getInt(), in.getLong(), directory) : new byte[0];
         } catch (IOException e) {
             throw failure(e);
         }
     }
 
-    private byte[] export(PoisonEntry entry, Path directory) throws IOException {
-        StateMachine state = replicas.stateMachine(entry.group()).orElse(null);
+    private byte[] export(int group, long index, Path directory) throws IOException {
+        StateMachine state = replicas.stateMachine(group).orElse(null);
         // After the flush, no crash can make this member agree to reject the entry.
         if (state == null
-                || state.flush().index() < entry.index()
-                || state.exportTo(Files.createDirectories(directory)).index() < entry.index()) {
-            throw new OperationalException("the member has no state that includes entry " + entry.index());
+                || state.flush().index() < index
+                || state.exportTo(Files.createDirectories(directory)).index() < index) {
+            throw new OperationalException("the member has no state that includes entry " + index);
         }
         try (Stream<Path> files = Files.list(directory)) {
             return new BinaryWriter(256)

@@ -23,6 +23,7 @@ import dev.tepui.storage.pool.catalogue.FencingTokens;
 import dev.tepui.storage.pool.load.MemberLoad;
 import dev.tepui.storage.pool.membership.LeadershipBalancer;
 import dev.tepui.storage.pool.membership.Membership;
+import dev.tepui.storage.pool.membership.NoRepairs;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ReplicaStates;
@@ -103,7 +104,7 @@ class AdminServerTest {
         CollectorRegistry registry = new CollectorRegistry();
         Gauge.build("tepui_test", "A gauge.").register(registry).set(1);
         AdminServer.Identity identity = new AdminServer.Identity("default-a-0", "127.0.0.1", "a", "default", "0.1.0");
-        Membership membership = new Membership(parts);
+        Membership membership = new Membership(parts, new NoRepairs());
         StatusReport status = new StatusReport(identity, membership::poolId, () -> readiness, () -> replicas);
         addSections(status, placement);
         ServiceReadiness service = new ServiceReadiness(time::nowMillis);

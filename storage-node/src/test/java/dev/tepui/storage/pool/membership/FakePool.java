@@ -138,7 +138,7 @@ final class FakePool {
                     time,
                     Runnable::run,
                     () -> ready);
-            membership = new Membership(parts);
+            membership = new Membership(parts, new NoRepairs());
             leadership = new LeadershipBalancer(parts, (where, byNumber, group) -> Optional.of(byNumber.of(group)));
             messages = new MessageDispatcher();
             membership.registerHandlers(messages);
@@ -201,6 +201,11 @@ final class FakePool {
         @Override
         public List<Replica> replicas() {
             return List.copyOf(replicas.values());
+        }
+
+        @Override
+        public boolean canResume(int group, StateMachine state) {
+            return true;
         }
 
         @Override

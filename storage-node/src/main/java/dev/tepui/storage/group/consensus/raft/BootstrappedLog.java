@@ -3,10 +3,7 @@ package dev.tepui.storage.group.consensus.raft;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.RaftOptions;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import dev.tepui.storage.group.consensus.Consensus.Bootstrap;
-import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.DirectoryTrees;
@@ -66,23 +63,11 @@ final class BootstrappedLog {
     }
 
     private void writeSnapshot(Bootstrap bootstrap) throws IOException {
-        LocalSnapshotStorage storage = new LocalSnapshotStorage(snapshots.toString(), null, options);
-        SnapshotWriter writer = storage.init(null) ? storage.create() : null;
-        if (writer == null) {
-            throw new IOException("cannot create a Raft snapshot");
-        }
-        try (writer) {
-            StateMachine.Position position = new StateMachine.Position(bootstrap.index(), Bootstrap.TERM);
-            new SavedPosition(false, position).write(Path.of(writer.getPath()));
-            boolean complete = writer.addFile(SavedPosition.FILE)
-                    && writer.saveMeta(SnapshotMeta.newBuilder()
-                            .setLastIncludedIndex(bootstrap.index())
-                            .setLastIncludedTerm(Bootstrap.TERM)
-                            .addAllPeers(bootstrap.voters())
-                            .build());
-            if (!complete) {
-                throw new IOException("cannot write the metadata of the Raft snapshot");
-            }
-        }
+        SnapshotMeta meta = SnapshotMeta.newBuilder()
+                .setLastIncludedIndex(bootstrap.index())
+                .setLastIncludedTerm(Bootstrap.TERM)
+                .addAllPeers(bootstrap.voters())
+                .build();
+        new SnapshotDirectory(snapshots).write(meta, options);
     }
 }

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.entity.codec.LogEntryEncoder;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.StoreException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -131,14 +132,7 @@ final class GroupLogStorage implements LogStorage {
         }
         try {
             byte[] value = store.get(LogStore.Part.ENTRIES, key(index));
-            if (value == null) {
-                return null;
-            }
-            LogEntry entry = decoder.decode(store.open(key(index), value));
-            if (entry == null) {
-                LOG.error("a Raft log entry is damaged or has an unknown version group={} index={}", group, index);
-            }
-            return entry;
+            return value == null ? null : store.decode(key(index), value, Damage.Finder.REPLICATION);
         } catch (StoreException e) {
             LOG.error("cannot read a Raft log entry group={} index={}", group, index, e);
             return null;

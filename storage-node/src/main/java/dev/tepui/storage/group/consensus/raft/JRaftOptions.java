@@ -37,6 +37,8 @@ final class JRaftOptions {
         RaftOptions options = new RaftOptions();
         options.setSync(true);
         options.setSyncMeta(true);
+        // Followers check the leader's checksum before they accept an entry.
+        options.setEnableLogEntryChecksum(true);
         options.setOpenStatistics(false);
         options.setElectionHeartbeatFactor(HEARTBEATS_PER_ELECTION_TIMEOUT);
         options.setMaxElectionDelayMs(settings.electionTimeoutMs() / 2);

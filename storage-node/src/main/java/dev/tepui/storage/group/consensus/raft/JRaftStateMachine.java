@@ -18,6 +18,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.OperationalException;
@@ -318,6 +320,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
     public synchronized boolean onSnapshotLoad(SnapshotReader reader) {
         Path directory = Path.of(reader.getPath());
         try {
+            new SnapshotDirectory(directory.getParent()).verify(Damage.Finder.SNAPSHOT);
             SavedPosition saved = SavedPosition.read(directory);
             long applied = delegate.applied().index();
             Path state = directory.resolve(SavedPosition.STATE);
@@ -326,16 +329,14 @@ final class JRaftStateMachine extends StateMachineAdapter {
                     throw new IllegalStateException(
                             "the store has lost data: it ends at index " + applied + ", but was flushed"
                                     + " up to index " + saved.position().index()
-                                    + " before the Raft log was purged. Move the"
-                                    + " data directory away; the member then rejoins and receives its data from the"
-                                    + " other members.");
+                                    + " before the Raft log was purged");
                 }
                 LOG.info(
                         "importing a Raft snapshot group={} index={} term={}",
                         group,
                         saved.position().index(),
                         saved.position().term());
-                delegate.importFrom(state);
+                importOrDelete(state);
             }
             // What was imported is in the store now; keeping it here would double the disk space.
             DirectoryTrees.delete(state);
@@ -344,6 +345,16 @@ final class JRaftStateMachine extends StateMachineAdapter {
             LOG.error("cannot load a Raft snapshot; stopping the replica group={} directory={}", group, directory, e);
             failure = FailureText.of(e);
             return false;
+        }
+    }
+
+    /** Without the damaged files, the next start finds that the replica lacks its state, and requests it again. */
+    private void importOrDelete(Path state) throws IOException {
+        try {
+            delegate.importFrom(state);
+        } catch (DamageException | IllegalArgumentException e) {
+            DirectoryTrees.delete(state);
+            throw e;
         }
     }
 

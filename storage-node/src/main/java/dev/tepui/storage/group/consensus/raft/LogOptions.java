@@ -1,14 +1,17 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksObject;
 import org.rocksdb.WALRecoveryMode;
 
@@ -49,6 +52,8 @@ final class LogOptions implements AutoCloseable {
     static DBOptions recoveryOptions(WALRecoveryMode mode) {
         Properties byName = new Properties();
         byName.setProperty("track_and_verify_wals", "true"); // Java has no setter for it.
+        // A damaged manifest is rewritten from memory.
+        byName.setProperty("verify_manifest_content_on_close", "true");
         return DBOptions.getDBOptionsFromProps(byName).setWalRecoveryMode(mode);
     }
 
@@ -69,6 +74,15 @@ final class LogOptions implements AutoCloseable {
         options.setStatsDumpPeriodSec(0);
         options.setStatsPersistPeriodSec(0);
         return options;
+    }
+
+    /** Returns the families in the order of {@link LogStore.Part}. */
+    List<ColumnFamilyDescriptor> families() {
+        ColumnFamilyOptions small = familyOptions();
+        return List.of(
+                new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, entryOptions()),
+                new ColumnFamilyDescriptor("configuration".getBytes(StandardCharsets.UTF_8), small),
+                new ColumnFamilyDescriptor("meta".getBytes(StandardCharsets.UTF_8), small));
     }
 
     ColumnFamilyOptions familyOptions() {

@@ -6,6 +6,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import org.rocksdb.ColumnFamilyHandle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,13 +25,18 @@ final class LogPurge implements AutoCloseable {
     private final RaftSettings settings;
     private final LogStore store;
     private final TaskMonitor monitor;
+
+    /** Called for each group that has a new snapshot. */
+    private final IntConsumer onSnapshot;
+
     private final Collection<RaftReplica> replicas;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-purge").factory());
 
     private volatile BooleanSupplier diskIsLow = () -> false;
 
-    LogPurge(RaftSettings settings, LogStore store, Collection<RaftReplica> replicas) {
+    LogPurge(RaftSettings settings, LogStore store, Collection<RaftReplica> replicas, IntConsumer onSnapshot) {
+        this.onSnapshot = onSnapshot;
         this.settings = settings;
         this.store = store;
         this.replicas = replicas;
@@ -52,13 +58,13 @@ final class LogPurge implements AutoCloseable {
         // Drop the entries purged by the previous run.
         store.dropPurged();
         if (replicas.stream().anyMatch(replica -> isDue(replica, 1))) {
-            replicas.stream().filter(replica -> isDue(replica, 2)).forEach(LogPurge::purge);
+            replicas.stream().filter(replica -> isDue(replica, 2)).forEach(this::purge);
         } else if (diskIsLow.getAsBoolean() && logBytes() >= EARLY_PURGE_MIN_BYTES) {
             // A purge keeps the entries since the previous one, so the second run frees them. A leader keeps its log
             // for an unavailable follower, because a Raft snapshot would take more space.
             replicas.stream()
                     .filter(replica -> !replica.isLeader() || replica.isLeaderWithAllVoters())
-                    .forEach(LogPurge::purge);
+                    .forEach(this::purge);
         }
     }
 
@@ -77,13 +83,15 @@ final class LogPurge implements AutoCloseable {
                 || isFirstPurgeDue(replica);
     }
 
-    private static void purge(RaftReplica replica) {
+    private void purge(RaftReplica replica) {
         try {
-            replica.node()
-                    .snapshot(status -> LOG.info(
-                            "finished a purge of the Raft log group={} status={}",
-                            replica.group(),
-                            status.isOk() ? "ok" : status.getErrorMsg()));
+            replica.node().snapshot(status -> {
+                onSnapshot.accept(replica.group());
+                LOG.info(
+                        "finished a purge of the Raft log group={} status={}",
+                        replica.group(),
+                        status.isOk() ? "ok" : status.getErrorMsg());
+            });
         } catch (RuntimeException e) {
             LOG.warn("cannot purge the Raft log group={}", replica.group(), e);
         }

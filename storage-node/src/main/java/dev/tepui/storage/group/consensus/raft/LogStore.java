@@ -1,10 +1,16 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.encryption.KeyRing;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.group.store.rocksdb.RocksFiles;
 import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,9 +28,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
-import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.Env;
 import org.rocksdb.Priority;
@@ -85,6 +89,7 @@ final class LogStore implements AutoCloseable {
 
     private final Path directory;
     private final KeyRing ring;
+    private final DamageReports reports;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     /** Held during a compaction, which takes seconds. Acquired before {@code lock}. */
     private final Lock compacting = new ReentrantLock();
@@ -102,7 +107,9 @@ final class LogStore implements AutoCloseable {
     private RocksDB database;
     private volatile StoreException failure;
 
-    private LogStore(Path directory, SyncedPositions positions, KeyRing ring) throws RocksDBException {
+    private LogStore(Path directory, SyncedPositions positions, KeyRing ring, DamageReports reports)
+            throws RocksDBException {
+        this.reports = reports;
         this.directory = directory;
         this.ring = ring;
         this.positions = positions;
@@ -110,14 +117,9 @@ final class LogStore implements AutoCloseable {
         this.synced = options.own(new WriteOptions()).setSync(true);
         // A compaction observes only a cancellation flag that was set up before it started.
         this.dropping = options.own(new CompactRangeOptions()).setCanceled(false);
-        List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-        descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.entryOptions()));
-        ColumnFamilyOptions familyOptions = options.familyOptions();
-        for (String name : List.of("configuration", "meta")) {
-            descriptors.add(new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), familyOptions));
-        }
         try {
-            database = RocksDB.open(options.databaseOptions(statistics), directory.toString(), descriptors, families);
+            database = RocksDB.open(
+                    options.databaseOptions(statistics), directory.toString(), options.families(), families);
         } catch (RocksDBException e) {
             release();
             throw e;
@@ -131,33 +133,30 @@ final class LogStore implements AutoCloseable {
      * @param ring null when entries are not encrypted
      */
     static LogStore open(Path directory, UUID boot, KeyRing ring) {
+        return open(directory, boot, ring, DamageReports.NONE);
+    }
+
+    static LogStore open(Path directory, UUID boot, KeyRing ring, DamageReports reports) {
         Path absolute = directory.toAbsolutePath();
         try {
             DurableFiles.createDirectories(absolute);
             SyncedPositions positions = SyncedPositions.open(absolute.resolve("SYNCED"), boot);
+            RocksFiles.checkNotOrphaned(absolute);
             LogInspection.run(absolute, positions, absolute.resolveSibling("log-damaged"));
-            LogStore store = new LogStore(absolute, positions, ring);
+            LogStore store = new LogStore(absolute, positions, ring, reports);
             positions.begin();
+            if (!store.lost().isEmpty()) {
+                reports.report(
+                        new Damage(Damage.Extent.FILE, Damage.Finder.STARTUP, absolute),
+                        "the Raft log has lost entries");
+            }
             return store;
         } catch (IOException e) {
             throw new StoreException(
                     "the directory " + directory + " cannot be written: " + FailureText.of(e), e, true);
         } catch (RocksDBException e) {
-            String what = "cannot open the Raft log in " + directory + ": " + e.getMessage();
-            if (isFull(e)) {
-                throw new StoreException(what + ". The disk is full: free up space or expand the volume.", e, true);
-            }
-            throw new StoreException(
-                    what + ". Nothing was changed. If the files are damaged, move the data directory away:"
-                            + " the member then rejoins and receives its data from the other members.",
-                    e);
+            throw RocksFiles.ofOpening("the Raft log", absolute, Damage.Extent.LOG, e);
         }
-    }
-
-    /** Also checks the message, because RocksDB wraps some failures in others without a code. */
-    private static boolean isFull(RocksDBException e) {
-        boolean code = e.getStatus() != null && e.getStatus().getSubCode() == Status.SubCode.NoSpace;
-        return code || String.valueOf(e.getMessage()).contains("No space left on device");
     }
 
     /** The key of an entry; index {@code 0} and {@link Long#MAX_VALUE} bound a group. */
@@ -255,6 +254,34 @@ final class LogStore implements AutoCloseable {
         return ring == null ? entry : ring.open(KEY, key, entry);
     }
 
+    /** Returns a stored entry. Reports the damage and returns null if it is invalid. */
+    LogEntry decode(byte[] key, byte[] value, Damage.Finder finder) {
+        String problem = "it is damaged or has an unknown version";
+        try {
+            LogEntry entry = LogEntryV2CodecFactory.getInstance().decoder().decode(open(key, value));
+            if (entry != null && !entry.isCorrupted()) {
+                return entry;
+            }
+        } catch (StoreException undecryptable) {
+            problem = undecryptable.getMessage();
+        }
+        report(directory, finder, "cannot read an entry of " + Replica.nameOf(group(key)) + ": " + problem);
+        return null;
+    }
+
+    void report(Path file, Damage.Finder finder, String reason) {
+        reports.report(new Damage(Damage.Extent.LOG, finder, file), reason);
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Records that a group has lost durable data. */
+    void markLost(int group) throws IOException {
+        positions.markLost(group, 0, 0);
+    }
+
     byte[] get(Part part, byte[] key) {
         return call(db -> db.get(family(part), key));
     }
@@ -268,7 +295,11 @@ final class LogStore implements AutoCloseable {
             }
             return call.run(database);
         } catch (RocksDBException e) {
-            failure = new StoreException("the Raft log in " + directory + " failed: " + e.getMessage(), e, isFull(e));
+            failure = new StoreException(
+                    "the Raft log in " + directory + " failed: " + e.getMessage(), e, RocksFiles.isFull(e));
+            if (RocksFiles.isDamage(e)) {
+                report(RocksFiles.fileOf(e, directory), Damage.Finder.REPLICATION, e.getMessage());
+            }
             throw failure;
         } catch (IOException e) {
             failure = new StoreException("the Raft log in " + directory + " failed: " + FailureText.of(e), e, true);
@@ -325,7 +356,9 @@ final class LogStore implements AutoCloseable {
      * file. It is therefore cheap after all groups have purged, and expensive in between.
      */
     void dropPurged() {
-        if (markPurged.getAndSet(false)) {
+        // A compaction that meets damage would end all writes.
+        if (reports.present().stream().noneMatch(damage -> damage.extent() == Damage.Extent.LOG)
+                && markPurged.getAndSet(false)) {
             compact();
         }
     }

@@ -10,6 +10,8 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
+import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.DirectoryTrees;
@@ -70,6 +72,7 @@ public final class RaftConsensus implements Consensus {
     private final Map<Integer, RaftReplica> replicas = new ConcurrentHashMap<>();
     private final LatencyHistogram commitLatency = new LatencyHistogram();
     private final LogPurge purge;
+    private final LogVerification verification;
     private final HeartbeatSender heartbeats;
     private final RaftRecovery recovery;
     private final DiskFailover diskFailover;
@@ -83,15 +86,36 @@ public final class RaftConsensus implements Consensus {
      * @throws StoreException if the directory cannot be used
      */
     public RaftConsensus(RaftSettings settings, PoolIdentity pool) {
-        this(settings, pool, (store, group, options) -> new GroupLogStorage(store, group), System::currentTimeMillis);
+        this(settings, pool, DamageReports.NONE);
+    }
+
+    /** The same for a log whose damage is repaired. */
+    public RaftConsensus(RaftSettings settings, PoolIdentity pool, DamageReports reports) {
+        this(
+                settings,
+                pool,
+                (store, group, options) -> new GroupLogStorage(store, group),
+                System::currentTimeMillis,
+                reports);
     }
 
     /** Uses another log implementation, for comparisons, or another wall clock. */
     RaftConsensus(RaftSettings settings, PoolIdentity pool, GroupServices.Logs logs, LongSupplier wallMillis) {
+        this(settings, pool, logs, wallMillis, DamageReports.NONE);
+    }
+
+    private RaftConsensus(
+            RaftSettings settings,
+            PoolIdentity pool,
+            GroupServices.Logs logs,
+            LongSupplier wallMillis,
+            DamageReports reports) {
         this.settings = settings;
         this.logs = logs;
         suspendDetector = new SuspendDetector(settings.electionTimeoutMs(), System::nanoTime, wallMillis);
-        store = LogStore.open(settings.directory().resolve("log"), SyncedPositions.currentBootId(), settings.ring());
+        store = LogStore.open(
+                settings.directory().resolve("log"), SyncedPositions.currentBootId(), settings.ring(), reports);
+        verification = new LogVerification(store, settings, replicas.keySet());
         identities = new StoredIdentities(store);
         try {
             DirectoryTrees.delete(exports());
@@ -115,7 +139,7 @@ public final class RaftConsensus implements Consensus {
         }
         diskFailover = new DiskFailover(port.endpoint(), replicas.values(), connector);
         port.intercept(diskFailover::respond);
-        purge = new LogPurge(settings, store, replicas.values());
+        purge = new LogPurge(settings, store, replicas.values(), verification::verifySnapshot);
         heartbeats = new HeartbeatSender(settings, replicas.values(), connector.connections());
         recovery = new RaftRecovery(new RaftRecovery.Parts(
                 settings,
@@ -141,6 +165,10 @@ public final class RaftConsensus implements Consensus {
     /** Returns the migration that encrypts log entries written before encryption was enabled. Requires a key ring. */
     public EncryptedFiles encryptedLog() {
         return new LogEncryptionMigration(store, settings.ring());
+    }
+
+    public VerifiableFiles verifiableFiles() {
+        return verification;
     }
 
     private Path exports() {

@@ -5,6 +5,7 @@ import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StoppedLog;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.Collection;
@@ -101,6 +102,7 @@ final class RaftRecovery implements QuorumRecovery {
 
     @Override
     public StoppedLog log(int group) {
+        new SnapshotDirectory(parts.settings().snapshots(group)).verify(Damage.Finder.STARTUP);
         return new RaftStoppedLog(
                 new LogReplay(parts.store(), group), parts.settings().snapshots(group));
     }

@@ -3,17 +3,16 @@ package dev.tepui.storage.group.consensus.raft;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
-import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StoppedLog;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -30,20 +29,25 @@ record RaftStoppedLog(LogReplay log, Path snapshots) implements StoppedLog {
         return log.contains(position) && applied >= snapshotIndex();
     }
 
-    /** The commands up to this index may have been purged. */
-    private long snapshotIndex() {
-        long index = 0;
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(snapshots, Snapshot.JRAFT_SNAPSHOT_PREFIX + "*")) {
-            for (Path snapshot : all) {
-                if (Files.exists(snapshot.resolve(SavedPosition.FILE))) {
-                    index = Math.max(
-                            index, SavedPosition.read(snapshot).position().index());
-                }
-            }
+    @Override
+    public boolean canResume(StateMachine state) {
+        boolean awaitsImport = new SnapshotDirectory(snapshots)
+                .latest()
+                .filter(snapshot -> Files.exists(snapshot.resolve(SavedPosition.STATE)))
+                .isPresent();
+        return awaitsImport || StoppedLog.super.canResume(state);
+    }
+
+    @Override
+    public long snapshotIndex() {
+        Optional<Path> latest = new SnapshotDirectory(snapshots).latest();
+        try {
+            return latest.isEmpty()
+                    ? 0
+                    : SavedPosition.read(latest.get()).position().index();
         } catch (IOException e) {
             throw new StoreException("cannot read " + snapshots + ": " + FailureText.of(e), e);
         }
-        return index;
     }
 
     @Override

@@ -257,6 +257,12 @@ final class SyncedPositions implements AutoCloseable {
         }
     }
 
+    /** Releases a file that has only been read. Its positions stay available. */
+    void closeUnchanged() throws IOException {
+        timer.close();
+        file.close();
+    }
+
     /** Records a clean shutdown. Call it after the log store has been closed. */
     @Override
     public void close() {

@@ -1,5 +1,9 @@
 package dev.tepui.storage.group.store.rocksdb;
 
+import dev.tepui.storage.group.scrub.SmallFiles;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.DirectoryTrees;
@@ -42,6 +46,9 @@ record DataDirectory(Path root) {
         try {
             if (Files.exists(format())) {
                 String found = Files.readString(format());
+                if (!found.matches("tepui-store \\d+\n")) {
+                    throw damaged(format() + " is damaged", null);
+                }
                 if (!found.equals(FORMAT)) {
                     throw new StoreException(
                             root + " holds data of another format: '" + found.strip() + "', but this release reads '"
@@ -49,7 +56,7 @@ record DataDirectory(Path root) {
                             null);
                 }
             } else if (Files.exists(database().resolve("CURRENT"))) {
-                throw new StoreException(
+                throw damaged(
                         root + " holds a database but no FORMAT file: it is damaged or was not created by Tepui", null);
             } else {
                 Files.createDirectories(root);
@@ -58,10 +65,18 @@ record DataDirectory(Path root) {
             Files.createDirectories(database());
             DirectoryTrees.delete(imports());
         } catch (CharacterCodingException e) {
-            throw new StoreException(format() + " is damaged", e);
+            throw damaged(format() + " is damaged", e);
         } catch (IOException e) {
             throw new StoreException("cannot use the data directory " + root + ": " + FailureText.of(e), e, true);
         }
+    }
+
+    private DamageException damaged(String message, Throwable cause) {
+        return new DamageException(new Damage(Damage.Extent.STORE, Damage.Finder.STARTUP, format()), message, cause);
+    }
+
+    void verifyFormat(DamageReports reports) {
+        SmallFiles.verify(format(), FORMAT.getBytes(StandardCharsets.UTF_8), reports);
     }
 
     /** Returns the total size of all files. Files that are deleted concurrently count as zero. */

@@ -4,10 +4,14 @@ import dev.tepui.storage.group.encryption.DataKey;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.Pacer;
@@ -48,10 +52,16 @@ final class FileTransfer {
     private final Map<Family, ColumnFamilyHandle> families;
     private final DataDirectory directory;
     private final StoredValues values;
+    private final DamageReports reports;
     private final AtomicLong imports = new AtomicLong();
 
     FileTransfer(
-            RocksDB database, Map<Family, ColumnFamilyHandle> families, DataDirectory directory, StoredValues values) {
+            RocksDB database,
+            Map<Family, ColumnFamilyHandle> families,
+            DataDirectory directory,
+            StoredValues values,
+            DamageReports reports) {
+        this.reports = reports;
         this.database = database;
         this.families = families;
         this.directory = directory;
@@ -117,6 +127,23 @@ final class FileTransfer {
             }
             writer.finish();
             return more;
+        }
+    }
+
+    void verify(Path source, List<String> names) {
+        for (String name : names) {
+            Path file = source.resolve(name);
+            try {
+                if (name.equals(KEY)) {
+                    BinaryReader.ofChecksummed(Files.readAllBytes(file));
+                } else {
+                    RocksFiles.verifyTable(file, false);
+                }
+            } catch (IOException | EncodingException | RocksDBException e) {
+                Damage damage = new Damage(Damage.Extent.FILE, Damage.Finder.SNAPSHOT, file);
+                reports.report(damage, FailureText.of(e));
+                throw new DamageException(damage, "the received file " + file + " is damaged: " + FailureText.of(e), e);
+            }
         }
     }
 

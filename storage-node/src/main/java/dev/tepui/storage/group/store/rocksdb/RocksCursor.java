@@ -3,7 +3,6 @@ package dev.tepui.storage.group.store.rocksdb;
 import dev.tepui.storage.group.encryption.DataKey;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
-import dev.tepui.storage.group.store.StoreException;
 import java.util.Objects;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -28,7 +27,7 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
     private final OpenObjects owner;
     private final NativeHandles handles = new NativeHandles();
     private final RocksIterator iterator;
-    private final StoredValues values;
+    private final RocksView.Source source;
     private final Family family;
     private final boolean ascending;
     private boolean started;
@@ -39,7 +38,7 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
     RocksCursor(OpenObjects owner, RocksView.Source source, Family family, ReadOptions options, Span span) {
         this.owner = owner;
         this.gate = owner.gate();
-        this.values = source.values();
+        this.source = source;
         this.family = family;
         this.ascending = span.ascending();
         handles.own(options);
@@ -68,7 +67,7 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
             iterator.status();
             return false;
         } catch (RocksDBException e) {
-            throw new StoreException("reading a range failed: " + e.getMessage(), e);
+            throw source.integrity().ofRead("reading a range", e);
         } finally {
             gate.leave();
         }
@@ -104,7 +103,7 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
         enterValid();
         try {
             byte[] value = iterator.value();
-            return DataKey.isSealed(value) ? values.open(family, iterator.key(), value) : value;
+            return DataKey.isSealed(value) ? source.open(family, iterator.key(), value) : value;
         } finally {
             gate.leave();
         }

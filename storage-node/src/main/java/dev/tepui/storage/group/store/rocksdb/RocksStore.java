@@ -1,9 +1,13 @@
 package dev.tepui.storage.group.store.rocksdb;
 
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
+import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
@@ -34,7 +38,6 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
-import org.rocksdb.Status;
 import org.rocksdb.WriteOptions;
 
 /**
@@ -62,6 +65,12 @@ public final class RocksStore implements Store {
     private final RateLimiter limiter = RocksTuning.limiter(handles);
     private final Compactions compactions;
     private final RocksDB database;
+    private final StoreIntegrity integrity;
+    private final RocksView.Source source;
+
+    /** Whether RocksDB's own checks are off, because it could not have opened a damaged file otherwise. */
+    private final boolean isLenient;
+
     private final RocksView now;
     private final FileTransfer transfer;
     private final WriteOptions unlogged;
@@ -71,7 +80,14 @@ public final class RocksStore implements Store {
     private final CompactRangeOptions reclaimingCompaction;
     private volatile Supplier<Pacer> exportPacers = () -> Pacer.NONE;
 
-    private RocksStore(DataDirectory directory, StoreLimits limits, StoredValues values) throws RocksDBException {
+    private RocksStore(
+            DataDirectory directory,
+            StoreLimits limits,
+            StoredValues values,
+            DamageReports reports,
+            RocksDBException rejectionOrNull)
+            throws RocksDBException {
+        this.isLenient = rejectionOrNull != null;
         this.directory = directory;
         this.values = values;
         this.cache = RocksTuning.cache(limits, handles);
@@ -86,10 +102,19 @@ public final class RocksStore implements Store {
         this.reclaimingCompaction = handles.own(new CompactRangeOptions())
                 .setCanceled(false)
                 .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
-        this.database = openDatabase(limits);
-        this.now = new RocksView(
-                new RocksView.Source(database, families, values), open, handles.own(new ReadOptions()), null);
-        this.transfer = new FileTransfer(database, families, directory, values);
+        boolean isDamaged =
+                isLenient || StoreIntegrity.damagedFiles(reports).findAny().isPresent();
+        this.database = openDatabase(limits, isDamaged);
+        this.integrity = new StoreIntegrity(database, families, directory, gate, reports);
+        this.source = new RocksView.Source(database, families, values, integrity);
+        if (isLenient) {
+            integrity.report(rejectionOrNull, Damage.Finder.STARTUP);
+        }
+        if (isDamaged) {
+            integrity.compactOnlyIntactFamilies();
+        }
+        this.now = new RocksView(source, open, handles.own(new ReadOptions()), null);
+        this.transfer = new FileTransfer(database, families, directory, values, reports);
         this.compactions = new RocksCompactions(database, families.values(), limiter, gate, limits);
         this.reclaimer = new SpaceReclaimer(this, garbage, limits.fileBytes());
     }
@@ -107,34 +132,40 @@ public final class RocksStore implements Store {
      *     specifies which
      */
     public static RocksStore open(Path directory, StoreLimits limits, KeyRing ring) {
+        return open(directory, limits, ring, DamageReports.NONE);
+    }
+
+    /** The same for a store whose damage is repaired. It opens even if some table files are truncated or missing. */
+    public static RocksStore open(Path directory, StoreLimits limits, KeyRing ring, DamageReports reports) {
         DataDirectory data = new DataDirectory(directory.toAbsolutePath());
         data.prepare();
+        StoredValues values = ring == null ? StoredValues.PLAIN : new StoredValues(ring);
         try {
-            return new RocksStore(data, limits, ring == null ? StoredValues.PLAIN : new StoredValues(ring));
+            RocksFiles.checkNotOrphaned(data.database());
+            return new RocksStore(data, limits, values, reports, null);
         } catch (RocksDBException e) {
-            String what = "cannot open the database in " + data.database() + ": " + e.getMessage();
-            if (isFull(e)) {
-                throw new StoreException(what + ". The disk is full: free up space or expand the volume.", e, true);
+            if (reports != DamageReports.NONE
+                    && RocksFiles.isDamage(e)
+                    && RocksFiles.isTable(RocksFiles.fileOf(e, data.database()))) {
+                try {
+                    return new RocksStore(data, limits, values, reports, e);
+                } catch (RocksDBException again) {
+                    e.addSuppressed(again);
+                }
             }
-            throw new StoreException(
-                    what + ". Nothing was changed. If the files are damaged, move the data directory away:"
-                            + " the member then rejoins and receives its data from the other members.",
-                    e);
+            throw RocksFiles.ofOpening("the database", data.database(), Damage.Extent.STORE, e);
         }
     }
 
-    /** Also checks the message, because RocksDB wraps some failures in others that have no status code. */
-    private static boolean isFull(RocksDBException e) {
-        boolean code = e.getStatus() != null && e.getStatus().getSubCode() == Status.SubCode.NoSpace;
-        return code || String.valueOf(e.getMessage()).contains("No space left on device");
-    }
-
-    private RocksDB openDatabase(StoreLimits limits) throws RocksDBException {
+    private RocksDB openDatabase(StoreLimits limits, boolean isDamaged) throws RocksDBException {
         List<ColumnFamilyHandle> opened = new ArrayList<>();
         try {
             DBOptions options = RocksTuning.database(limits, cache, limiter, handles);
             ColumnFamilyOptions familyOptions = RocksTuning.family(limits, cache, handles);
             ColumnFamilyOptions ofNewKeys = RocksTuning.familyOfNewKeys(limits, cache, handles);
+            options.setParanoidChecks(!isLenient);
+            familyOptions.setDisableAutoCompactions(isDamaged);
+            ofNewKeys.setDisableAutoCompactions(isDamaged);
             List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
             descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
             for (Family family : Family.values()) {
@@ -188,7 +219,7 @@ public final class RocksStore implements Store {
             }
             byte[] found = value.getValue();
             // If an index partition is not in the block cache, RocksDB reports that it found an empty value.
-            return found == null || found.length == 0 ? NOT_IN_MEMORY : values.open(family, key, found);
+            return found == null || found.length == 0 ? NOT_IN_MEMORY : source.open(family, key, found);
         } finally {
             gate.leave();
         }
@@ -218,7 +249,7 @@ public final class RocksStore implements Store {
             database.write(unlogged, changes);
             garbage.record(batch);
         } catch (RocksDBException e) {
-            throw new StoreException("writing to " + directory.root() + " failed: " + e.getMessage(), e, isFull(e));
+            throw integrity.ofWrite("writing to", e);
         } finally {
             values.endWriting();
             gate.leave();
@@ -240,7 +271,7 @@ public final class RocksStore implements Store {
         try {
             database.flush(flushOptions, List.copyOf(families.values()));
         } catch (RocksDBException e) {
-            throw new StoreException("flushing to " + directory.root() + " failed: " + e.getMessage(), e, isFull(e));
+            throw integrity.ofWrite("flushing to", e);
         }
     }
 
@@ -248,7 +279,7 @@ public final class RocksStore implements Store {
     public Snapshot snapshot() {
         gate.enter();
         try {
-            return new RocksSnapshot(new RocksView.Source(database, families, values), open);
+            return new RocksSnapshot(source, open);
         } finally {
             gate.leave();
         }
@@ -265,10 +296,10 @@ public final class RocksStore implements Store {
     }
 
     @Override
-    public void importFiles(Path source, List<String> files) {
+    public void importFiles(Path export, List<String> files) {
         gate.enter();
         try {
-            statistics.writeAny(() -> transfer.importFiles(source, files));
+            statistics.writeAny(() -> transfer.importFiles(export, files));
         } finally {
             gate.leave();
         }
@@ -364,7 +395,34 @@ public final class RocksStore implements Store {
 
     @Override
     public boolean reclaimSpace(boolean urgent, long freeBytes) {
-        return reclaimer.step(urgent, freeBytes);
+        return !integrity.hasDamagedFiles() && reclaimer.step(urgent, freeBytes);
+    }
+
+    @Override
+    public void verifyFiles(Path export, List<String> files) {
+        transfer.verify(export, files);
+    }
+
+    @Override
+    public boolean tryDiscard(Damage tableFile) {
+        // Without the file's tombstones, older entries would reappear.
+        WriteBatch deletion = new WriteBatch();
+        deletion.deleteRange(
+                tableFile.range().family(),
+                tableFile.range().from(),
+                tableFile.range().to());
+        write(deletion);
+        flush();
+        return integrity.tryDelete(tableFile);
+    }
+
+    @Override
+    public boolean needsRestart() {
+        return integrity.rejectsWrites() || isLenient && !integrity.hasDamagedFiles();
+    }
+
+    public VerifiableFiles verifiableFiles() {
+        return integrity;
     }
 
     SstFiles files(Family family) {
@@ -382,7 +440,7 @@ public final class RocksStore implements Store {
         try {
             database.compactRange(families.get(range.family()), range.from(), range.to(), reclaimingCompaction);
         } catch (RocksDBException e) {
-            throw new StoreException("compacting in " + directory.root() + " failed: " + e.getMessage(), e, isFull(e));
+            throw integrity.ofWrite("compacting in", e);
         } finally {
             gate.leave();
         }
@@ -413,8 +471,7 @@ public final class RocksStore implements Store {
 
     /** Returns the migration of files that were written before encryption was enabled. Requires a key ring. */
     public EncryptedFiles encryptedFiles() {
-        return new ValueEncryptionMigration(
-                this, new RocksView.Source(database, families, values), gate, encryptingCompaction);
+        return new ValueEncryptionMigration(this, source, gate, encryptingCompaction);
     }
 
     @Override

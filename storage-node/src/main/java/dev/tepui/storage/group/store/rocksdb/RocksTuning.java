@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.store.rocksdb;
 
 import dev.tepui.storage.group.store.Compactions;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -76,7 +77,10 @@ final class RocksTuning {
 
     static DBOptions database(StoreLimits limits, Cache cache, RateLimiter limiter, NativeHandles handles)
             throws RocksDBException {
-        DBOptions options = handles.own(new DBOptions());
+        Properties byName = new Properties();
+        // A damaged manifest is rewritten from memory. Java has no setter for it.
+        byName.setProperty("verify_manifest_content_on_close", "true");
+        DBOptions options = handles.own(DBOptions.getDBOptionsFromProps(byName));
         options.setCreateIfMissing(true);
         options.setCreateMissingColumnFamilies(true);
         // Without a write-ahead log, flushing families one by one could leave a state that never existed.

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.store.rocksdb;
 
+import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
@@ -14,7 +15,22 @@ import org.rocksdb.Snapshot;
 /** Reads the database, either its latest state or as of a RocksDB snapshot. */
 final class RocksView implements ReadView {
     /** The database, its column families and the value encryption. */
-    record Source(RocksDB database, Map<Family, ColumnFamilyHandle> families, StoredValues values) {}
+    record Source(
+            RocksDB database, Map<Family, ColumnFamilyHandle> families, StoredValues values, StoreIntegrity integrity) {
+
+        /** Returns the plaintext of a stored value, or null for null. */
+        byte[] open(Family family, byte[] key, byte[] value) {
+            try {
+                return values.open(family, key, value);
+            } catch (StoreException e) {
+                KeyName name = StoredValues.keyName(family, key);
+                throw values.ring()
+                        .expectedFile(name)
+                        .<StoreException>map(file -> integrity.ofUndecryptable(family, name, file, e))
+                        .orElse(e);
+            }
+        }
+    }
 
     private final Source source;
     private final OpenObjects open;
@@ -34,9 +50,9 @@ final class RocksView implements ReadView {
         open.gate().enter();
         try {
             byte[] value = source.database().get(source.families().get(family), pointReads, key);
-            return source.values().open(family, key, value);
+            return source.open(family, key, value);
         } catch (RocksDBException e) {
-            throw new StoreException("reading " + family.diskName() + " failed: " + e.getMessage(), e);
+            throw source.integrity().ofRead("reading " + family.diskName(), e);
         } finally {
             open.gate().leave();
         }

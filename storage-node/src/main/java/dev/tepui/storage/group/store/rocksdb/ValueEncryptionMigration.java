@@ -83,7 +83,7 @@ final class ValueEncryptionMigration implements EncryptedFiles {
 
     @Override
     public boolean encryptMore(int bytes) {
-        if (!ring.isActive()) {
+        if (!ring.isActive() || source.integrity().hasDamagedFiles()) {
             return true;
         }
         // The exclusive lock ensures that writes which began before encryption became active have finished.

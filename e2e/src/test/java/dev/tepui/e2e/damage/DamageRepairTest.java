@@ -1,0 +1,154 @@
+package dev.tepui.e2e.damage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.tepui.e2e.SystemTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.InternalServerErrorException;
+
+/** Specific damage on real members, and what their repair may cost. */
+@SystemTest
+@Timeout(600)
+class DamageRepairTest {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    private SupervisedPool pool;
+    private Application application;
+
+    private void start(int size) throws IOException {
+        pool = new SupervisedPool(directory, size, false);
+        application = new Application(pool.addresses());
+    }
+
+    @AfterEach
+    void stop() {
+        pool.close();
+        application.close();
+    }
+
+    @Test
+    void shouldCopyOnlyWhatIsDamagedAndThenReportAFailingDisk() throws IOException {
+        start(3);
+        pool.splitFirstGroup();
+        long process = pool.processId(0);
+
+        FileFault.OVERWRITTEN_BLOCK.inject(compactedTables(0).getFirst(), 0.5);
+        scrubAndHeal();
+
+        assertThat(pool.damage(0).at("/0/groups").toString()).isEqualTo("[0]");
+        assertThat(pool.damage(0).at("/0/tables").toString()).isEqualTo("[\"documents\"]");
+        assertThat(pool.processId(0)).isEqualTo(process);
+
+        Path blob = pool.files(0).stream()
+                .filter(file -> file.toString().endsWith(".blob"))
+                .max(Comparator.comparingLong(file -> file.toFile().length()))
+                .orElseThrow();
+        FileFault.TRUNCATION.inject(blob, 0.5);
+        scrubAndHeal();
+
+        assertThat(pool.damage(0).at("/1/file").asText()).startsWith("raft/log");
+        assertThat(pool.log(0)).containsOnlyOnce("joined a group as a voter");
+        assertThat(pool.status(0).at("/integrity/failingDisk").asBoolean()).isFalse();
+
+        FileFault.DELETION.inject(pool.volume(0).resolve("node"), 0);
+        scrubAndHeal();
+
+        assertThat(pool.volume(0).resolve("node")).exists();
+        assertThat(pool.volume(0).resolve("damaged")).doesNotExist();
+        assertThat(pool.status(0).at("/integrity/failingDisk").asBoolean()).isTrue();
+    }
+
+    private void scrubAndHeal() {
+        pool.scrub(0);
+        pool.awaitHealthy();
+        application.assertUnharmed();
+    }
+
+    @Test
+    void shouldHealWhenTwoMembersAreDamagedInTheSameGroup() throws IOException {
+        start(3);
+        List<Path> tables =
+                List.of(compactedTables(0).getFirst(), compactedTables(1).getFirst());
+        pool.whileStopped(List.of(0, 1), true, () -> {
+            FileFault.OVERWRITTEN_BLOCK.inject(tables.get(0), 0.2);
+            FileFault.FLIPPED_BYTE.inject(tables.get(1), 0.7);
+        });
+        pool.awaitHealthy();
+
+        IntStream.range(0, Application.ITEMS).forEach(application::increment);
+
+        pool.scrub(1);
+        scrubAndHeal();
+        assertThat(pool.damage(0)).isNotEmpty();
+        assertThat(pool.damage(1)).isNotEmpty();
+    }
+
+    @Test
+    void shouldRestoreTwoUnusableStoresWithoutQuorum() throws IOException {
+        start(3);
+        pool.splitFirstGroup();
+
+        pool.whileStopped(List.of(0, 1), false, () -> {
+            FileFault.DELETION.inject(pool.volume(0).resolve("store/db/CURRENT"), 0);
+            FileFault.FLIPPED_BYTE.inject(pool.volume(1).resolve("store/db/CURRENT"), 0);
+        });
+
+        scrubAndHeal();
+        assertThat(pool.log(0) + pool.log(1)).contains("copied the state of a replica");
+    }
+
+    @Test
+    void shouldServeEverythingElseWithOneMember() throws IOException {
+        start(1);
+        Path table = compactedTables(0).getFirst();
+        pool.whileStopped(List.of(0), true, () -> FileFault.FLIPPED_BYTE.inject(table, 0.5));
+        SupervisedPool.patiently("the member is ready")
+                .until(() -> pool.status(0).path("ready").asBoolean());
+
+        try (DynamoDbClient client = pool.clientOf(0)) {
+            List<Integer> unreadable = IntStream.range(0, Application.ITEMS)
+                    .filter(item -> catchThrowable(() -> client.getItem(
+                                    get -> get.tableName(Application.DOCUMENTS).key(Application.key(item))))
+                            != null)
+                    .boxed()
+                    .toList();
+
+            assertThat(unreadable).hasSize(1);
+            assertThatThrownBy(() -> client.deleteItem(delete ->
+                            delete.tableName(Application.DOCUMENTS).key(Application.key(unreadable.getFirst()))))
+                    .isInstanceOf(InternalServerErrorException.class);
+            IntStream.range(0, Application.ITEMS)
+                    .filter(item -> !unreadable.contains(item))
+                    .forEach(application::increment);
+        }
+
+        assertThat(pool.damage(0).at("/0/state").asText()).isEqualTo("NoOtherCopy");
+        assertThat(pool.damage(0).at("/0/tables").toString()).isEqualTo("[\"documents\"]");
+        assertThat(pool.status(0).path("ready").asBoolean()).isTrue();
+    }
+
+    /** Waits for the first compaction of the items, whose files are half as large as flushed ones, in key order. */
+    private List<Path> compactedTables(int member) {
+        Callable<List<Path>> compacted = () -> pool.files(member).stream()
+                .filter(file -> file.toString().matches(".*/store/db/.*sst"))
+                .filter(file ->
+                        file.toFile().length() >= 1 << 20 && file.toFile().length() < 1_200_000)
+                .toList();
+        return SupervisedPool.patiently("the items are compacted").until(compacted, files -> files.size() >= 6);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.tepui.e2e.damage;
+
+import dev.tepui.e2e.Slow;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+
+/**
+ * Damages a random file of a real member under load. No acknowledged write may be lost, no client with default retries
+ * may see an error, and the pool must heal without intervention. CONTRIBUTING.md describes the options.
+ */
+class RandomDamageTest {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    /** The state of the member when its file is damaged. */
+    private enum Timing {
+        RUNNING,
+        STOPPED,
+        KILLED
+    }
+
+    @Test
+    @Timeout(600)
+    void shouldRepairAFewFiles() throws IOException {
+        run(true, 1, 3);
+    }
+
+    @Slow
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void shouldRepairManyFiles(boolean encrypted) throws IOException {
+        int rounds = Integer.getInteger("tepui.damage.rounds", 200) / 2;
+        run(encrypted, Long.getLong("tepui.seed", 1) + (encrypted ? rounds : 0), rounds);
+    }
+
+    private void run(boolean encrypted, long firstSeed, int rounds) throws IOException {
+        System.out.println("The logs and data are in " + directory);
+        try (SupervisedPool pool = new SupervisedPool(directory, 3, encrypted);
+                Application application = new Application(pool.addresses())) {
+            pool.splitFirstGroup();
+            application.startLoad();
+            for (long seed = firstSeed; seed < firstSeed + rounds; seed++) {
+                play(seed, pool, application);
+            }
+        }
+    }
+
+    private static void play(long seed, SupervisedPool pool, Application application) throws IOException {
+        RandomGenerator random = new SplittableRandom(seed);
+        int member = random.nextInt(3);
+        Timing timing = oneOf(List.of(Timing.values()), random);
+        System.out.printf("%s seed=%d member=%d %s ", Instant.now(), seed, member, timing);
+        if (timing == Timing.RUNNING) {
+            damage(pool, member, random);
+        } else {
+            pool.whileStopped(List.of(member), timing == Timing.STOPPED, () -> damage(pool, member, random));
+        }
+        // First the start and the requests get their chance to meet the damage, and then the scrubber.
+        pool.awaitHealthy();
+        application.assertUnharmed();
+        pool.scrub(member);
+        pool.awaitHealthy();
+        try (DynamoDbClient own = pool.clientOf(member)) {
+            SupervisedPool.patiently("the member has all documents")
+                    .untilAsserted(() -> application.assertDocuments(own, false));
+        }
+        pool.awaitHealthy();
+        application.assertNoErrors();
+    }
+
+    /** Half of the rounds choose by size, as a disk would, and the others choose among the kinds of file. */
+    private static void damage(SupervisedPool pool, int member, RandomGenerator random) throws IOException {
+        List<Path> files = pool.files(member);
+        Map<String, List<Path>> kinds = files.stream()
+                .collect(Collectors.groupingBy(
+                        file -> file.toString().replaceAll("-?\\d+", ""), TreeMap::new, Collectors.toList()));
+        List<Path> bySize = files.stream()
+                .flatMap(file -> Collections.nCopies((int) (file.toFile().length() >> 16), file).stream())
+                .toList();
+        Path file = oneOf(random.nextBoolean() ? bySize : oneOf(List.copyOf(kinds.values()), random), random);
+        FileFault fault = oneOf(List.of(FileFault.values()), random);
+        System.out.println(fault + " " + pool.volume(member).relativize(file));
+        try {
+            fault.inject(file, random.nextDouble());
+        } catch (NoSuchFileException obsolete) {
+            damage(pool, member, random);
+        }
+    }
+
+    private static <T> T oneOf(List<T> options, RandomGenerator random) {
+        return options.get(random.nextInt(options.size()));
+    }
+}

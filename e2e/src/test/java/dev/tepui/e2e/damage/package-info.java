@@ -1,0 +1,2 @@
+/** Damages the files of real members, which must repair themselves. */
+package dev.tepui.e2e.damage;

@@ -1,0 +1,133 @@
+package dev.tepui.storage.pool;
+
+import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.pool.membership.CatchUpTracker;
+import dev.tepui.storage.pool.membership.ForcedRecovery;
+import dev.tepui.storage.pool.membership.Membership;
+import dev.tepui.storage.pool.membership.Readiness;
+import dev.tepui.storage.pool.message.MessageDispatcher;
+import dev.tepui.storage.pool.placement.Router;
+import dev.tepui.storage.pool.poison.PoisonEntries;
+import dev.tepui.storage.pool.poison.StateCopy;
+import dev.tepui.storage.pool.poison.StoppedReplicas;
+import dev.tepui.storage.pool.repair.ReplicaRepairs;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+
+/** Assembles the components that keep this member's replicas running, and derives its readiness from them. */
+final class ReplicaSupervision implements AutoCloseable {
+
+    final Membership.Parts members;
+    final Membership membership;
+    final ForcedRecovery recovery;
+    final PoisonEntries poisonEntries;
+    final ReplicaRepairs repairs;
+
+    private final LocalGroups locals;
+    private final ExecutorService blocking;
+    private final CatchUpTracker catchUp;
+    private final StoppedReplicas stopped;
+    private final StateCopy copy;
+
+    ReplicaSupervision(PoolMember.Parts parts, LocalGroups locals, Router router) {
+        this.locals = locals;
+        blocking = parts.scheduler().machine().newPool("membership", 1, Integer.MAX_VALUE);
+        catchUp = new CatchUpTracker(router::barrier, locals::appliedIndex, parts.scheduler());
+        locals.setCatchUpTracker(catchUp);
+        stopped = new StoppedReplicas(
+                locals, parts.consensus(), parts.store(), parts.directory().poison());
+        members = new Membership.Parts(
+                parts.placements(),
+                parts.self(),
+                parts.directory(),
+                parts.consensus(),
+                stopped,
+                parts.scheduler(),
+                blocking,
+                parts.ready());
+        copy = new StateCopy(members, stopped);
+        repairs = new ReplicaRepairs(new ReplicaRepairs.Parts(
+                members, parts.store(), locals, copy, router.admission().budget(), this::isWhole));
+        membership = new Membership(members, repairs);
+        recovery = new ForcedRecovery(members, locals);
+        poisonEntries = new PoisonEntries(members, stopped, copy, locals::catalogue);
+        locals.onSplit(membership::onSplit);
+    }
+
+    void registerHandlers(MessageDispatcher messages) {
+        membership.registerHandlers(messages);
+        poisonEntries.registerHandlers(messages);
+        copy.registerHandlers(messages);
+        repairs.registerHandlers(messages);
+    }
+
+    void start() {
+        recovery.start();
+        poisonEntries.start();
+        repairs.start();
+    }
+
+    private boolean isWhole() {
+        return Readiness.of(membership.phase(), membership.localGroups(), replicas(), catchUp::wasCaughtUp)
+                .ready();
+    }
+
+    Readiness readiness() {
+        Optional<String> isolation = recovery.isolation();
+        if (isolation.isPresent()) {
+            locals.stopServing();
+            return Readiness.not(isolation.get());
+        }
+        List<Replica.Status> replicas = replicas();
+        // A client may send requests as soon as this node reports ready, so the replicas must serve by then.
+        locals.refresh(replicas);
+        Set<Integer> poisoned = stopped.entries().keySet();
+        List<Integer> expected = new ArrayList<>(membership.localGroups());
+        expected.removeAll(poisoned);
+        Readiness readiness = Readiness.of(membership.phase(), expected, replicas, catchUp::wasCaughtUp)
+                .withStopped(poisoned)
+                .withDamage(repairs.isPending())
+                .withDisk(members.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
+        if (readiness.ready()) {
+            return readiness;
+        }
+        locals.serveStalled(replicas, members.consensus().recovery().stalled());
+        return expected.stream().allMatch(locals::serves) ? readiness.servingReads() : readiness;
+    }
+
+    List<String> failures() {
+        if (recovery.isFenced()) {
+            return List.of("a forced recovery has fenced this member; it deletes its data at the next start");
+        }
+        return replicas().stream()
+                .filter(replica -> Readiness.isFailed(replica) && !repairs.replaces(replica.group()))
+                .map(replica -> Replica.nameOf(replica.group()) + " has failed; see the member's log")
+                .toList();
+    }
+
+    List<Replica.Status> replicas() {
+        return members.consensus().replicas().stream()
+                .map(Replica::status)
+                .sorted(Comparator.comparingInt(Replica.Status::group))
+                .toList();
+    }
+
+    void stop() {
+        catchUp.close();
+        membership.close();
+        recovery.close();
+        poisonEntries.close();
+        repairs.close();
+        copy.close();
+    }
+
+    @Override
+    public void close() {
+        blocking.shutdownNow();
+        stopped.closeFiles();
+    }
+}

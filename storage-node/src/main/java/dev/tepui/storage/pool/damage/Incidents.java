@@ -1,0 +1,166 @@
+package dev.tepui.storage.pool.damage;
+
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.Damage.Extent;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.group.store.DamageReports;
+import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.pool.damage.Incident.Stage;
+import dev.tepui.storage.task.Stages;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The damage that this member has found, in the file {@code damage} of its data directory. Safety never depends on that
+ * file: damage is found again, and the store itself records which replicas lack their state. Thread-safe; reading does
+ * not block.
+ */
+public final class Incidents implements DamageReports {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Incidents.class);
+    private static final int REPAIRED_KEPT = 32;
+
+    /** Beyond this many faults in the store, all of it is replaced. */
+    private static final int PRESENT_MAX = 16;
+
+    private static final int FAILING_DISK_REPAIRS = 3;
+    private static final long FAILING_DISK_MILLIS = Duration.ofDays(30).toMillis();
+
+    private final Path root;
+    private final HintFile file;
+    private final LongSupplier epochMillis;
+    private final boolean hasOtherCopies;
+    private volatile List<Incident> all = List.of();
+    private volatile Runnable listener = () -> {};
+
+    /** @param hasOtherCopies whether the pool has more than one zone */
+    public Incidents(Path dataDirectory, LongSupplier epochMillis, boolean hasOtherCopies) {
+        this.root = dataDirectory.toAbsolutePath();
+        this.file = new HintFile(root.resolve("damage"));
+        this.epochMillis = epochMillis;
+        this.hasOtherCopies = hasOtherCopies;
+    }
+
+    /** Reads the file. Call it once, when the directory is locked. */
+    public void load() {
+        all = file.read(in -> in.getList(each -> Incident.get(each, root))).orElse(List.of());
+    }
+
+    public Path dataDirectory() {
+        return root;
+    }
+
+    public boolean hasOtherCopies() {
+        return hasOtherCopies;
+    }
+
+    /** Sets the listener for changes, which runs before the report of a damage returns and must not block. */
+    public void onChange(Runnable changed) {
+        listener = changed;
+    }
+
+    public List<Incident> all() {
+        return all;
+    }
+
+    public List<Incident> in(Stage stage) {
+        return all.stream().filter(incident -> incident.stage() == stage).toList();
+    }
+
+    @Override
+    public List<Damage> present() {
+        return all.stream().filter(Incident::isPresent).map(Incident::damage).toList();
+    }
+
+    @Override
+    public synchronized void report(Damage damage, String reason) {
+        boolean isRewritten = damage.extent() == Extent.FILE;
+        boolean isKnown = all.stream()
+                .filter(known -> isRewritten ? known.stage() != Stage.REPAIRED : known.isPresent())
+                .anyMatch(known -> known.damage().isSameAs(damage));
+        long inStore = damage.isInStore()
+                ? present().stream().filter(Damage::isInStore).count()
+                : 0;
+        if (isKnown || inStore > PRESENT_MAX) {
+            return;
+        }
+        LOG.error(
+                "found damaged data file={} foundBy={} reason={}",
+                damage.file(),
+                damage.finder().label(),
+                reason);
+        long now = epochMillis.getAsLong();
+        Incident found =
+                new Incident(damage, now, isRewritten ? Stage.REBUILDING : Stage.FOUND, now, List.of(), List.of());
+        trySave(Stream.concat(all.stream(), Stream.of(inStore < PRESENT_MAX ? found : found.withExtent(Extent.STORE)))
+                .toList());
+    }
+
+    /** Records why the member cannot start, if the cause is damage. Its next start then does without the files. */
+    public synchronized void reportFailedStart(Throwable failure) {
+        if (Stages.unwrap(failure) instanceof DamageException found
+                && (hasOtherCopies || found.damage().extent() == Extent.LOG)) {
+            Damage damage = found.damage();
+            report(damage, found.getMessage());
+            if (damage.extent() != Extent.LOG) {
+                Extent extent = damage.isInStore() ? Extent.STORE : damage.extent();
+                long now = epochMillis.getAsLong();
+                change(
+                        known -> known.isPresent()
+                                && (known.damage().isSameAs(damage)
+                                        || known.damage().isInStore()),
+                        known -> known.withExtent(extent).in(Stage.UNUSABLE, now));
+            }
+            LOG.warn("the next start tries to replace the damaged files");
+        }
+    }
+
+    /** Moves the selected incidents to a stage. Throws if that is not durable. */
+    public void advance(Predicate<Incident> selected, Stage stage) {
+        long now = epochMillis.getAsLong();
+        change(selected, incident -> incident.in(stage, now));
+    }
+
+    /** Changes the selected incidents. Throws if that is not durable. */
+    public synchronized void change(Predicate<Incident> selected, UnaryOperator<Incident> change) {
+        List<Incident> before = all;
+        List<Incident> after = before.stream()
+                .map(incident -> selected.test(incident) ? change.apply(incident) : incident)
+                .toList();
+        if (!after.equals(before) && !trySave(after)) {
+            all = before;
+            listener.run();
+            throw new StoreException("cannot write " + file.path(), null, true);
+        }
+    }
+
+    private boolean trySave(List<Incident> changed) {
+        List<Incident> kept = new ArrayList<>(changed);
+        changed.reversed().stream()
+                .filter(incident -> incident.stage() == Stage.REPAIRED)
+                .skip(REPAIRED_KEPT)
+                .forEach(kept::remove);
+        all = List.copyOf(kept);
+        listener.run();
+        return file.tryWrite(out -> out.putList(kept, incident -> incident.put(out, root)));
+    }
+
+    /** Whether files have needed several separate repairs recently. */
+    public boolean isDiskFailing() {
+        long since = epochMillis.getAsLong() - FAILING_DISK_MILLIS;
+        long repairs = all.stream()
+                .filter(incident -> incident.damage().file() != null && incident.foundAtMillis() >= since)
+                .mapToLong(incident -> incident.stage() == Stage.REPAIRED ? incident.changedAtMillis() : 0)
+                .distinct()
+                .count();
+        return repairs >= FAILING_DISK_REPAIRS;
+    }
+}

@@ -1,0 +1,48 @@
+package dev.tepui.storage.pool.membership;
+
+import dev.tepui.storage.group.consensus.ForwardingStateMachine;
+import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.DamageException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Skips the entries that meet damage while no other member has a replica of the group. Nothing can repair the data, and
+ * stopping would end the service for all other items. No replica exists from which this one could diverge.
+ */
+final class OnlyCopyStateMachine extends ForwardingStateMachine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OnlyCopyStateMachine.class);
+    private static final byte[] NO_REPLY = {};
+
+    private final int group;
+    private final BooleanSupplier isOnlyCopy;
+
+    OnlyCopyStateMachine(int group, StateMachine state, BooleanSupplier isOnlyCopy) {
+        super(state);
+        this.group = group;
+        this.isOnlyCopy = isOnlyCopy;
+    }
+
+    @Override
+    public List<byte[]> apply(List<Entry> entries) {
+        try {
+            return super.apply(entries);
+        } catch (DamageException e) {
+            if (!isOnlyCopy.getAsBoolean()) {
+                throw e;
+            }
+            if (entries.size() > 1) {
+                return apply(entries.subList(0, 1));
+            }
+            LOG.error(
+                    "skipping a write that needs damaged data group={} index={} file={}",
+                    group,
+                    entries.getFirst().index(),
+                    e.damage().file());
+            return List.of(NO_REPLY);
+        }
+    }
+}

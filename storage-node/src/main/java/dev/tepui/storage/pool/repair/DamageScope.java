@@ -1,0 +1,95 @@
+package dev.tepui.storage.pool.repair;
+
+import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.Damage.Extent;
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.encoding.BinaryReader;
+import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.table.Table;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+
+/**
+ * Determines the groups and tables that damage affects. Pure.
+ *
+ * @param replicas the member's replicas with their hashes; empty for one that may receive any
+ */
+record DamageScope(SortedMap<Integer, Optional<Shard>> replicas, GroupLayout layout) {
+
+    /** A replica that differs from the majority of its group. */
+    static Damage ofDivergence(int group) {
+        Store.Range own = new Store.Range(Family.STATISTICS, StoreLayout.groupFrom(group), StoreLayout.groupTo(group));
+        return new Damage(Extent.RECORDS, Damage.Finder.COMPARISON, null, own, own);
+    }
+
+    /** The replicas whose state a repair discards. */
+    List<Integer> groups(Damage damage) {
+        return replicas.keySet().stream()
+                .filter(group ->
+                        damage.extent() == Extent.STORE || damage.isInStore() && mayHaveKeys(group, damage.range()))
+                .toList();
+    }
+
+    private boolean mayHaveKeys(int group, Store.Range range) {
+        if (range.family() == Family.ITEMS) {
+            return group != Replica.CATALOGUE
+                    && replicas.get(group).map(owned -> hasItems(owned, range)).orElse(true);
+        }
+        // Before a split, a group copies records to the keys of its child.
+        return hasRecords(group, range)
+                || group != Replica.CATALOGUE
+                        && IntStream.range(0, GroupLayout.GROUPS_MAX)
+                                .filter(other -> !replicas.containsKey(other) && hasRecords(other, range))
+                                .anyMatch(other -> other >= layout.count()
+                                        || layout.ancestry(other).contains(group));
+    }
+
+    private static boolean hasRecords(int group, Store.Range range) {
+        return overlaps(range, StoreLayout.groupFrom(group), StoreLayout.groupTo(group));
+    }
+
+    /** A range that reaches a third table covers all hashes of the second. */
+    private static boolean hasItems(Shard owned, Store.Range range) {
+        int first = new BinaryReader(range.from()).getInt();
+        return IntStream.of(first, first + 1)
+                .anyMatch(table -> overlaps(
+                        range,
+                        StoreLayout.itemsFrom(table, owned.firstHash()),
+                        StoreLayout.itemsFrom(table, owned.lastHash() + 1)));
+    }
+
+    /** The names of the tables whose items or index entries are unreadable. Other damage may affect any table. */
+    static List<String> tables(Damage damage, Catalogue catalogue) {
+        Store.Range range = damage.unreadable();
+        if (range == null || range.family() != Family.ITEMS) {
+            return List.of();
+        }
+        return catalogue.allTables().stream()
+                .filter(table -> hasNumbers(
+                                range,
+                                table.number(),
+                                1 + table.definition().localIndexes().size())
+                        || table.consumers().indexes().all().stream()
+                                .anyMatch(index -> hasNumbers(range, index.number(), 1)))
+                .map(Table::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static boolean hasNumbers(Store.Range range, int first, int count) {
+        return overlaps(range, StoreLayout.itemsFrom(first, 0), StoreLayout.itemsFrom(first + count, 0));
+    }
+
+    private static boolean overlaps(Store.Range range, byte[] from, byte[] to) {
+        return Arrays.compareUnsigned(from, range.to()) < 0 && Arrays.compareUnsigned(range.from(), to) < 0;
+    }
+}

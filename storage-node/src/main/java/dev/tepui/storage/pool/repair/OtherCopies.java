@@ -1,0 +1,148 @@
+package dev.tepui.storage.pool.repair;
+
+import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.model.encoding.BinaryReader;
+import dev.tepui.storage.model.encoding.BinaryWriter;
+import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.pool.admission.Work;
+import dev.tepui.storage.pool.membership.Membership;
+import dev.tepui.storage.pool.message.MessageDispatcher;
+import dev.tepui.storage.pool.message.MessageKind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds and verifies the replicas of other members, and responds to their requests. Thread-safe and non-blocking. */
+final class OtherCopies implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OtherCopies.class);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
+
+    /** As for a Raft snapshot. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(30);
+
+    private final ReplicaRepairs.Parts parts;
+    private final Membership.Parts members;
+    private final ExecutorService reader;
+
+    /** The member that has read all of its replica, by group. */
+    private final Map<Integer, Member> verified = new ConcurrentHashMap<>();
+
+    OtherCopies(ReplicaRepairs.Parts parts) {
+        this.parts = parts;
+        members = parts.members();
+        reader = members.scheduler().machine().newPool("replica-check", 1, Integer.MAX_VALUE);
+    }
+
+    void registerHandlers(MessageDispatcher messages, Supplier<MemberHealth> own) {
+        messages.registerWithoutBody(
+                () -> CompletableFuture.completedFuture(own.get().encode()), MessageKind.REPLICA_HEALTH);
+        messages.register(
+                request -> CompletableFuture.supplyAsync(() -> check(request), reader), MessageKind.REPLICA_CHECK);
+    }
+
+    private byte[] check(byte[] request) {
+        long index = parts.groups()
+                .stored(new BinaryReader(request, 1).getInt())
+                .readAll(parts.budget().pacer(Work.SNAPSHOT));
+        return new BinaryWriter(Long.BYTES).putLong(index).toByteArray();
+    }
+
+    /** Asks every member of the pool, because a group that moves has replicas outside its cell. Never fails. */
+    CompletionStage<PoolHealth> poll() {
+        Map<Member, CompletableFuture<MemberHealth>> asked = new LinkedHashMap<>();
+        members.placement().get().members().members().stream()
+                .filter(member -> !member.equals(members.self()))
+                .forEach(member -> asked.put(member, poll(member)));
+        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+                .thenApply(all -> {
+                    Map<Member, MemberHealth> others = new LinkedHashMap<>();
+                    asked.forEach((member, health) -> others.put(member, health.join()));
+                    return new PoolHealth(members.self(), others);
+                });
+    }
+
+    private CompletableFuture<MemberHealth> poll(Member member) {
+        return members.consensus()
+                .messenger()
+                .send(member.address(), MessageKind.REPLICA_HEALTH.withoutBody(), POLL_TIMEOUT)
+                .thenApply(MemberHealth::decode)
+                .exceptionally(failure -> {
+                    LOG.debug("cannot poll the health of a member member={}", member.host(), failure);
+                    return MemberHealth.UNAVAILABLE;
+                })
+                .toCompletableFuture();
+    }
+
+    /** Tries to have one intact replica of each group verified, and returns the health after that. */
+    CompletionStage<PoolHealth> verify(Collection<Integer> groups) {
+        return poll().thenCompose(before -> {
+                    CompletionStage<Void> done = CompletableFuture.completedFuture(null);
+                    for (int group : groups) {
+                        for (Member member : before.intact(group)) {
+                            done = done.thenCompose(previous -> isVerified(group, before)
+                                    ? CompletableFuture.completedFuture(null)
+                                    : verify(group, member));
+                        }
+                    }
+                    return done;
+                })
+                .thenCompose(checked -> poll());
+    }
+
+    private CompletionStage<Void> verify(int group, Member member) {
+        byte[] request = new BinaryWriter(5)
+                .putByte(MessageKind.REPLICA_CHECK.code())
+                .putInt(group)
+                .toByteArray();
+        return requiredIndex(group)
+                .thenCompose(required -> members.consensus()
+                        .messenger()
+                        .send(member.address(), request, CHECK_TIMEOUT)
+                        .thenAccept(response -> {
+                            if (new BinaryReader(response).getLong() >= required) {
+                                verified.put(group, member);
+                            }
+                        }))
+                .exceptionally(failure -> {
+                    LOG.warn(
+                            "cannot verify another replica group={} member={} reason={}",
+                            group,
+                            member.host(),
+                            FailureText.of(failure));
+                    return null;
+                });
+    }
+
+    /** An older copy lacks entries that this member has purged from its log, and that no other member may have. */
+    CompletionStage<Long> requiredIndex(int group) {
+        return CompletableFuture.supplyAsync(
+                () -> members.directory().node().replicas().contains(group)
+                        ? members.consensus().recovery().log(group).snapshotIndex()
+                        : 0,
+                members.blocking());
+    }
+
+    /** Whether a member has verified its replica, and still reports it as intact. */
+    boolean isVerified(int group, PoolHealth health) {
+        return health.intact(group).contains(verified.get(group));
+    }
+
+    /** A later repair needs its own verification. */
+    void forgetVerified() {
+        verified.clear();
+    }
+
+    @Override
+    public void close() {
+        reader.shutdownNow();
+    }
+}

@@ -1,0 +1,186 @@
+package dev.tepui.storage.group.store.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.group.store.DamagedFiles;
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.pool.damage.Incidents;
+import dev.tepui.storage.task.Pacer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreIntegrityTest {
+
+    private static final int ITEMS = 200;
+    private static final Store.Range ALL = new Store.Range(Family.ITEMS, key(0), key(ITEMS));
+
+    @TempDir
+    Path directory;
+
+    private Incidents incidents;
+    private RocksStore store;
+
+    @BeforeEach
+    void writeOneFile() {
+        incidents = new Incidents(directory, () -> 0, true);
+        open();
+        WriteBatch batch = new WriteBatch();
+        Random random = new Random(1);
+        for (int item = 0; item < ITEMS; item++) {
+            byte[] value = new byte[2_000];
+            random.nextBytes(value);
+            batch.put(Family.ITEMS, key(item), value);
+        }
+        store.write(batch);
+        store.flush();
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void shouldReportNothingForIntactFiles() {
+        scrub();
+        assertThat(incidents.all()).isEmpty();
+    }
+
+    @Test
+    void shouldDeleteOnlyTheRangeOfADamagedFile() throws IOException {
+        store.compact(ALL);
+        DamagedFiles.flipMiddleByte(table());
+        put(ITEMS + 1);
+
+        scrub();
+
+        Damage damage = incidents.present().getFirst();
+        assertThat(damage.extent()).isEqualTo(Damage.Extent.TABLE_FILE);
+        assertThat(new Bytes(damage.unreadable().from())).isBetween(new Bytes(key(90)), new Bytes(key(110)));
+        assertThat(store.tryDiscard(damage)).isTrue();
+        assertThat(store.get(Family.ITEMS, key(100))).isNull();
+        assertThat(store.get(Family.ITEMS, key(ITEMS + 1))).isNotNull();
+        assertThat(store.needsRestart()).isFalse();
+    }
+
+    @Test
+    void shouldAcceptWritesAfterARestartWhenACompactionHasMetDamage() throws IOException {
+        DamagedFiles.flipMiddleByte(table());
+        await().ignoreExceptionsInstanceOf(StoreException.class).until(() -> {
+            if (!store.needsRestart()) {
+                put(1);
+                store.flush();
+            }
+            return store.needsRestart();
+        });
+        assertThat(incidents.present()).extracting(Damage::finder).containsExactly(Damage.Finder.COMPACTION);
+        assertThatThrownBy(store::close).isInstanceOf(StoreException.class);
+
+        open();
+        for (int flush = 0; flush < 10; flush++) {
+            put(1);
+            store.flush();
+        }
+
+        assertThat(store.needsRestart()).isFalse();
+        assertThat(store.get(Family.ITEMS, key(0))).isNotNull();
+    }
+
+    @Test
+    void shouldServeTheRestWhenAFileIsMissingAtTheStart() throws IOException {
+        store.compact(ALL);
+        Path file = table();
+        put(ITEMS + 1);
+        store.close();
+        Files.delete(file);
+
+        open();
+
+        assertThat(incidents.present()).extracting(Damage::file).containsExactly(file);
+        assertThatThrownBy(() -> store.get(Family.ITEMS, key(0))).isInstanceOf(DamageException.class);
+        assertThat(store.get(Family.ITEMS, key(ITEMS + 1))).isNotNull();
+        assertThat(store.tryDiscard(incidents.present().getFirst())).isTrue();
+        assertThat(store.needsRestart()).isTrue();
+    }
+
+    @Test
+    void shouldFindADamagedManifestAndRewriteItAtTheEnd() throws IOException {
+        Path database = store.databaseDirectory();
+        DamagedFiles.flipMiddleByte(
+                database.resolve(Files.readString(database.resolve("CURRENT")).strip()));
+
+        scrub();
+        store.close();
+        open();
+
+        assertThat(incidents.present()).extracting(Damage::extent).containsExactly(Damage.Extent.STORE);
+        assertThat(store.get(Family.ITEMS, key(0))).isNotNull();
+    }
+
+    @Test
+    void shouldNotCreateAnEmptyDatabaseOverOneWithoutItsPointer() throws IOException {
+        Path file = table();
+        store.close();
+        Files.delete(file.resolveSibling("CURRENT"));
+
+        assertThatThrownBy(this::open).isInstanceOf(DamageException.class);
+        assertThat(file).exists();
+    }
+
+    @Test
+    void shouldRejectADamagedExport() throws IOException {
+        Path export = Files.createDirectory(directory.resolve("export"));
+        try (Store.Snapshot view = store.snapshot()) {
+            List<String> files = store.exportRanges(view, List.of(ALL), export);
+            store.verifyFiles(export, files);
+            DamagedFiles.flipMiddleByte(export.resolve(files.getFirst()));
+
+            assertThatThrownBy(() -> store.verifyFiles(export, files)).isInstanceOf(DamageException.class);
+        }
+        assertThat(incidents.present()).as("damage of the store itself").isEmpty();
+    }
+
+    private void open() {
+        store = RocksStore.open(directory.resolve("store"), StoreLimits.ONE_GIBIBYTE_POD, null, incidents);
+    }
+
+    private void put(int item) {
+        WriteBatch batch = new WriteBatch();
+        batch.put(Family.ITEMS, key(item), new byte[] {1});
+        store.write(batch);
+    }
+
+    private void scrub() {
+        store.verifiableFiles()
+                .list()
+                .keySet()
+                .forEach(file -> store.verifiableFiles().verify(file, Pacer.NONE));
+    }
+
+    private Path table() {
+        return store.verifiableFiles().list().keySet().stream()
+                .filter(RocksFiles::isTable)
+                .findAny()
+                .orElseThrow();
+    }
+
+    private static byte[] key(int item) {
+        return StoreLayout.itemsFrom(1, item);
+    }
+}
