@@ -1,21 +1,17 @@
 package dev.tepui.operator.plan;
 
-import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.QuorumState.StalledReplica;
 import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.admin.StoppedGroup;
 import dev.tepui.operator.desired.Fingerprint;
-import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -55,7 +51,8 @@ public record QuorumLoss(
 
     /**
      * Empty if every group has quorum, and while a leaderless replica is still starting or may yet find a leader. A
-     * group that a poison entry has stopped is no quorum loss.
+     * group that a poison entry has stopped is no quorum loss. A replica whose state is being repaired keeps its log
+     * and its vote, and counts as starting. One that has lost its log needs a leader to rejoin, so it counts as lost.
      *
      * @param reports of the bootstrapped members that respond, by host
      * @param epoch the latest recovery epoch of the pool
@@ -117,9 +114,8 @@ public record QuorumLoss(
         }
         RecoveryPlan plan = plan(epoch + 1, members, survivors);
         String token = token(observed.statuses(), plan, survivors, lost);
-        Optional<String> obstacle = obstacle(members, withoutReplica, stopped)
-                .or(() -> repairs(members, survivors.keySet()))
-                .or(() -> crashLoops(observed));
+        Optional<String> obstacle = obstacle(members, withoutReplica, stopped).or(() -> crashLoops(observed));
+
         return Optional.of(new QuorumLoss(survivors, withoutReplica, lost, obstacle, plan, token));
     }
 
@@ -167,26 +163,6 @@ public record QuorumLoss(
         boolean supported =
                 members.values().stream().anyMatch(node -> node.poolVersion().current() >= SUPPORTED_SINCE);
         return supported ? Optional.empty() : Optional.of("It requires pool version " + SUPPORTED_SINCE + ".");
-    }
-
-    /** A repair that waits for quorum is no obstacle, because only a forced recovery may be able to end that wait. */
-    private static Optional<String> repairs(Map<String, NodeStatus> members, Set<Integer> groups) {
-        List<String> repairing = members.keySet().stream()
-                .filter(host -> isRepairing(members.get(host), groups))
-                .map(Member::podOf)
-                .toList();
-        return repairing.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Damaged replicas on " + NameList.of(repairing)
-                        + " are being repaired, which may restore quorum.");
-    }
-
-    private static boolean isRepairing(NodeStatus node, Set<Integer> groups) {
-        return node.integrity() != null
-                && node.integrity().damage().stream()
-                        .filter(damage -> IntegrityState.Damage.REPAIRING.equals(damage.state()))
-                        .anyMatch(
-                                damage -> damage.groups().isEmpty() || !Collections.disjoint(damage.groups(), groups));
     }
 
     /** A member reports a poison entry only after several crashes, and has all its data meanwhile. */

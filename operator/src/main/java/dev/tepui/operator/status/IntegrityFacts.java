@@ -42,17 +42,18 @@ public final class IntegrityFacts {
                 : Optional.empty();
     }
 
-    static List<Fact> ofPool(ObservedPool observed, IntegrityReports reports, PoolIntegrity statusOrNull, Instant now) {
-        if (statusOrNull == null) {
+    static List<Fact> ofPool(ObservedPool observed, IntegrityReports reports, StoragePoolStatus pool, Instant now) {
+PoolIntegrity status = pool.getIntegrity();
+if (status == null) {
             return List.of();
         }
-        Optional<Fact> damage = divergence(statusOrNull).or(() -> damage(statusOrNull, reports));
+        Optional<Fact> damage = divergence(status).or(() -> damage(status, reports, pool.getQuorumLoss() == null));
         Optional<Fact> verified = damage.map(
                         fact -> Fact.isFalse(ConditionType.DATA_VERIFIED, fact.reason(), fact.message()))
                 .or(() -> observed.members().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(verification(observed, reports, statusOrNull, now)));
-        return Stream.of(damage, verified, failingDisks(statusOrNull))
+                        : Optional.of(verification(observed, reports, status, now)));
+        return Stream.of(damage, verified, failingDisks(status))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -71,7 +72,7 @@ public final class IntegrityFacts {
                                 + " See docs/integrity.md#divergence-without-a-majority.");
     }
 
-    private static Optional<Fact> damage(PoolIntegrity status, IntegrityReports reports) {
+    private static Optional<Fact> damage(PoolIntegrity status, IntegrityReports reports, boolean hasQuorum) {
         List<PoolDamage> unrepaired = status.damage().stream()
                 .filter(damage -> !DamageStatusOf.isRepaired(damage))
                 .toList();
@@ -92,7 +93,8 @@ public final class IntegrityFacts {
             return damaged(
                     ConditionReason.REPAIR_BLOCKED, found + " The member does not report its repair now." + more);
         }
-        if (Damage.REPAIRING.equals(worst.state())) {
+        if (!hasQuorum) { return damaged(ConditionReason.REPAIR_BLOCKED, found + " See the condition QuorumLost." + more); }
+if (Damage.REPAIRING.equals(worst.state())) {
             return damaged(
                     ConditionReason.REPAIRING_DAMAGE, found + " The member is repairing it from the others." + more);
         }

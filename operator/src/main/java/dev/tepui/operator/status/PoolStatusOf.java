@@ -92,7 +92,7 @@ public final class PoolStatusOf {
         List<Fact> facts = facts(observed, plan, outcome, transferLeadership);
         facts.addAll(AccessStatusOf.facts(pool, status.getAccess(), outcome.access()));
         RegionStatusOf.fact(pool, status.getRegions(), outcome.regions()).ifPresent(facts::add);
-        facts.addAll(IntegrityFacts.ofPool(observed, integrity, status.getIntegrity(), now));
+        facts.addAll(IntegrityFacts.ofPool(observed, integrity, status, now));
         facts.replaceAll(fact -> AllMembersCondition.require(fact, observed, conditionsBefore(pool)));
         status.setConditions(Conditions.merge(
                 conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));

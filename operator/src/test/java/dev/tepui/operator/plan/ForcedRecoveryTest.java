@@ -31,6 +31,8 @@ import org.junit.jupiter.api.TestFactory;
 /** A pool with the catalogue and group 0. */
 class ForcedRecoveryTest {
     private static final List<Integer> GROUPS = List.of(-1, 0);
+    private static final IntegrityState.Damage REPAIR = new IntegrityState.Damage(
+            "file", List.of(0), null, "scrub", 0, IntegrityState.Damage.REPAIRING, null, null);
 
     private final StoragePool pool = new StoragePool();
     private final Map<String, NodeResponse<NodeStatus>> members = new TreeMap<>();
@@ -190,18 +192,19 @@ class ForcedRecoveryTest {
 
     @Test
     void shouldNotOfferARecoveryOfAGroupThatIsBeingRepaired() {
-        reportsDamage(IntegrityState.Damage.REPAIRING);
-        confirm();
-        assertThat(loss().obstacle().orElseThrow()).contains("on b are being repaired");
-        assertThat(decide().plan()).isEmpty();
+        damage = List.of(REPAIR);
+        reports("b", new QuorumState(0, "placement", GROUPS, List.of(log(-1, 2, 10)), null), "FOLLOWER");
 
-        reportsDamage(IntegrityState.Damage.WAITING);
-        assertThat(decide().plan()).as("the repair needs the lost member").isPresent();
+        assertThat(decide().loss()).isEmpty();
     }
 
-    private void reportsDamage(String state) {
-        damage = List.of(new IntegrityState.Damage("file", List.of(0), null, "scrub", 0, state, null, null));
+    @Test
+    void shouldOfferARecoveryIfARepairNeedsTheLostQuorum() {
+        damage = List.of(REPAIR);
         stalls("b", 0, log(-1, 2, 10));
+        confirm();
+
+        assertThat(decide().plan()).isPresent();
     }
 
     private static StalledReplica log(int group, long term, long index) {

@@ -1,5 +1,7 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.crd.v1alpha1.condition.ConditionReason;
+import dev.tepui.crd.v1alpha1.PoolQuorumLoss;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.DATA_DAMAGED;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.DATA_VERIFIED;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.STORAGE_FAILING;
@@ -156,6 +158,14 @@ class IntegrityStatusOfTest {
     }
 
     @Test
+void shouldReportARepairAsBlockedAfterAQuorumLoss() {
+damage.put(1, List.of(damage(7, Damage.REPAIRING)));
+reconcile();
+pool.getStatus().setQuorumLoss(new PoolQuorumLoss("token", null, List.of(), List.of()));
+
+assertThat(IntegrityFacts.ofPool(observed(), IntegrityReports.of(observed()), pool.getStatus(), Instant.EPOCH)).extracting(Fact::reason).containsOnly(ConditionReason.REPAIR_BLOCKED); }
+
+@Test
     void shouldReportARepairBetweenTwoReconciliationsOnce() {
         reconcile();
         damage.put(1, List.of(damage(7, Damage.REPAIRED)));
