@@ -197,7 +197,7 @@ groups:
       - alert: TepuiVerificationOverdue
         expr: >-
           max by (namespace, tepui_dev_pool) (tepui_scrub_age_seconds or tepui_comparison_age_seconds)
-          > 2 * max by (namespace, tepui_dev_pool) (tepui_verification_interval_seconds)
+          > max by (namespace, tepui_dev_pool) (tepui_verification_interval_seconds)
         for: 1h
         labels:
           severity: warning

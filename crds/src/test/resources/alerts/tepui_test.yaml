@@ -128,23 +128,23 @@ tests:
               description: The volume has been damaged repeatedly. Replace it.
               runbook_url: docs/monitoring.md#tepuidiskfailing
 
-  - name: a scrub or a comparison is overdue after two intervals
+  - name: a scrub or a comparison is overdue after the interval
     interval: 1m
     input_series:
       - series: tepui_verification_interval_seconds{namespace="shop", tepui_dev_pool="scrub", pod="scrub-a-0"}
-        values: 3600x90
+        values: 7200x90
       - series: tepui_scrub_age_seconds{namespace="shop", tepui_dev_pool="scrub", pod="scrub-a-0"}
         values: 7000+60x90
       - series: tepui_comparison_age_seconds{namespace="shop", tepui_dev_pool="scrub", pod="scrub-a-0", group="0"}
         values: 0x90
       - series: tepui_verification_interval_seconds{namespace="shop", tepui_dev_pool="group", pod="group-a-0"}
-        values: 3600x90
+        values: 7200x90
       - series: tepui_scrub_age_seconds{namespace="shop", tepui_dev_pool="group", pod="group-a-0"}
         values: 0x90
       - series: tepui_comparison_age_seconds{namespace="shop", tepui_dev_pool="group", pod="group-a-0", group="0"}
         values: 7000+60x90
       - series: tepui_verification_interval_seconds{namespace="shop", tepui_dev_pool="timely", pod="timely-a-0"}
-        values: 3600x90
+        values: 7200x90
       - series: tepui_scrub_age_seconds{namespace="shop", tepui_dev_pool="timely", pod="timely-a-0"}
         values: 7000x90
       - series: tepui_comparison_age_seconds{namespace="shop", tepui_dev_pool="timely", pod="timely-a-0", group="0"}

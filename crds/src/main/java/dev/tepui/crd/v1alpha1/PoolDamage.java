@@ -12,7 +12,7 @@ public record PoolDamage(
         @JsonPropertyDescription("The name of the pod.") String member,
 
         @JsonPropertyDescription(
-                "The damaged file in its data directory. Absent for a replica that differs from" + " the majority.")
+                "The damaged file in its data directory. Absent for a replica that differs from the majority.")
         String file,
 
         @JsonPropertyDescription("The affected replication groups, if they are known.")

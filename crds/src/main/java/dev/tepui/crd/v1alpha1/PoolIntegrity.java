@@ -26,8 +26,7 @@ public record PoolIntegrity(
         @JsonPropertyDescription("Up to 1,000 tables with damage of which the pool has no intact copy.")
         List<String> tablesToRestore,
 
-        @JsonPropertyDescription(
-                "The pass that the annotation `tepui.dev/verification-requested-at` has" + " requested.")
+        @JsonPropertyDescription("The pass that the annotation `tepui.dev/verification-requested-at` has requested.")
         Request request) {
 
     public PoolIntegrity {
@@ -74,7 +73,7 @@ public record PoolIntegrity(
             String startedAt,
 
             @JsonPropertyDescription(
-                    "The progress. It is 100 only when everything has been verified since" + " `startedAt`.")
+                    "The progress. It is 100 only when everything has been verified since `startedAt`.")
             Integer progressPercent,
 
             @JsonPropertyDescription("What the pass is waiting for, if anything.")

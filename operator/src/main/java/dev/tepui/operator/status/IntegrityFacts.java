@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 
 /** The conditions {@code DataVerified}, {@code DataDamaged} and {@code StorageFailing}. */
 public final class IntegrityFacts {
-    /** A pass counts from its start, so its result is two intervals old when the next pass must have finished. */
-    private static final int OVERDUE_INTERVALS = 2;
-
     private static final String RESTORE_RUNBOOK = " See docs/integrity.md#damage-without-another-copy.";
 
     private IntegrityFacts() {}
@@ -148,7 +145,7 @@ if (Damage.REPAIRING.equals(worst.state())) {
     private static boolean isOverdue(String verifiedAtOrNull, IntegrityState member, Instant now) {
         Instant last =
                 verifiedAtOrNull == null ? Instant.ofEpochMilli(member.sinceMillis()) : Instant.parse(verifiedAtOrNull);
-        return last.plusMillis(OVERDUE_INTERVALS * member.intervalMillis()).isBefore(now);
+        return last.plusMillis(member.intervalMillis()).isBefore(now);
     }
 
     private static Optional<Fact> failingDisks(PoolIntegrity status) {

@@ -1,7 +1,5 @@
 package dev.tepui.operator.status;
 
-import dev.tepui.crd.v1alpha1.condition.ConditionReason;
-import dev.tepui.crd.v1alpha1.PoolQuorumLoss;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.DATA_DAMAGED;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.DATA_VERIFIED;
 import static dev.tepui.crd.v1alpha1.condition.ConditionType.STORAGE_FAILING;
@@ -14,8 +12,10 @@ import dev.tepui.admin.IntegrityState.Damage;
 import dev.tepui.admin.IntegrityState.Scrub;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolIntegrity;
+import dev.tepui.crd.v1alpha1.PoolQuorumLoss;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
@@ -87,7 +87,7 @@ class IntegrityStatusOfTest {
     void shouldReportWhatIsOverdueAndWhy() {
         comparisons = group ->
                 new Comparison(group, group == 1 ? null : HOUR, null, 0, group == 1 ? "It moves." : null, false);
-        now = 20 * HOUR;
+        now = 10 * HOUR;
         reconcile();
         assertThat(condition(DATA_VERIFIED)).startsWith("Unknown Verifying");
 
@@ -158,14 +158,17 @@ class IntegrityStatusOfTest {
     }
 
     @Test
-void shouldReportARepairAsBlockedAfterAQuorumLoss() {
-damage.put(1, List.of(damage(7, Damage.REPAIRING)));
-reconcile();
-pool.getStatus().setQuorumLoss(new PoolQuorumLoss("token", null, List.of(), List.of()));
+    void shouldReportARepairAsBlockedAfterAQuorumLoss() {
+        damage.put(1, List.of(damage(7, Damage.REPAIRING)));
+        reconcile();
+        pool.getStatus().setQuorumLoss(new PoolQuorumLoss("token", null, List.of(), List.of()));
 
-assertThat(IntegrityFacts.ofPool(observed(), IntegrityReports.of(observed()), pool.getStatus(), Instant.EPOCH)).extracting(Fact::reason).containsOnly(ConditionReason.REPAIR_BLOCKED); }
+        assertThat(IntegrityFacts.ofPool(observed(), IntegrityReports.of(observed()), pool.getStatus(), Instant.EPOCH))
+                .extracting(Fact::reason)
+                .containsOnly(ConditionReason.REPAIR_BLOCKED);
+    }
 
-@Test
+    @Test
     void shouldReportARepairBetweenTwoReconciliationsOnce() {
         reconcile();
         damage.put(1, List.of(damage(7, Damage.REPAIRED)));

@@ -82,7 +82,7 @@ public enum ConditionReason {
     NO_OTHER_COPY("NoOtherCopy"),
     /** The replicas of a group differ and no majority of them agrees, so none is repaired. */
     DIVERGED_WITHOUT_MAJORITY("DivergedWithoutMajority"),
-    /** A volume or a replication group has not been verified for two verification intervals. */
+    /** A volume or a replication group has not been verified within the verification interval. */
     VERIFICATION_OVERDUE("VerificationOverdue"),
     /** The object store, or the pools of all other regions, respond. */
     REACHABLE("Reachable"),
