@@ -40,8 +40,8 @@ public final class IntegrityFacts {
     }
 
     static List<Fact> ofPool(ObservedPool observed, IntegrityReports reports, StoragePoolStatus pool, Instant now) {
-PoolIntegrity status = pool.getIntegrity();
-if (status == null) {
+        PoolIntegrity status = pool.getIntegrity();
+        if (status == null) {
             return List.of();
         }
         Optional<Fact> damage = divergence(status).or(() -> damage(status, reports, pool.getQuorumLoss() == null));
@@ -80,18 +80,21 @@ if (status == null) {
         String found = DamageStatusOf.describe(worst);
         String more = unrepaired.size() > 1 ? " See status.integrity.damage for further damage." : "";
         if (Damage.NO_OTHER_COPY.equals(worst.state())) {
-            String tables = status.tablesToRestore().isEmpty() ? "the tables" : NameList.of(status.tablesToRestore());
+            String action = status.tablesToRestore().isEmpty()
+                    ? "."
+                    : ", so restore " + NameList.of(status.tablesToRestore()) + " from a backup.";
             return damaged(
                     ConditionReason.NO_OTHER_COPY,
-                    found + " The pool has no other copy, so restore " + tables + " from a backup." + RESTORE_RUNBOOK
-                            + more);
+                    found + " The pool has no other copy" + action + RESTORE_RUNBOOK + more);
         }
         if (reports.silent().contains(worst.member())) {
             return damaged(
                     ConditionReason.REPAIR_BLOCKED, found + " The member does not report its repair now." + more);
         }
-        if (!hasQuorum) { return damaged(ConditionReason.REPAIR_BLOCKED, found + " See the condition QuorumLost." + more); }
-if (Damage.REPAIRING.equals(worst.state())) {
+        if (!hasQuorum) {
+            return damaged(ConditionReason.REPAIR_BLOCKED, found + " See the condition QuorumLost." + more);
+        }
+        if (Damage.REPAIRING.equals(worst.state())) {
             return damaged(
                     ConditionReason.REPAIRING_DAMAGE, found + " The member is repairing it from the others." + more);
         }
