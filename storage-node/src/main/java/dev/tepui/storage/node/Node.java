@@ -26,6 +26,7 @@ import dev.tepui.storage.node.admin.StatusSections;
 import dev.tepui.storage.node.metrics.AccessMetrics;
 import dev.tepui.storage.node.metrics.AntiEntropyMetrics;
 import dev.tepui.storage.node.metrics.CertificateMetrics;
+import dev.tepui.storage.node.metrics.IntegrityMetrics;
 import dev.tepui.storage.node.metrics.TableScopedMetrics;
 import dev.tepui.storage.node.metrics.TaskMetrics;
 import dev.tepui.storage.node.mounted.CredentialsFile;
@@ -342,6 +343,7 @@ public final class Node implements AutoCloseable {
         new PoolCollectors(pool, engines, work, () -> readiness().ready()).register(metrics);
         metrics.register(new CertificateMetrics(this::tlsState, machine::epochMillis));
         metrics.register(new TaskMetrics(scheduler::taskHealth));
+        metrics.register(new IntegrityMetrics(integrity::state, machine::epochMillis));
         metrics.register(new AntiEntropyMetrics(pool.tables()::current));
         counters.deliveries().watch(work.deliveries()::statuses, metrics);
         counters.regions().watch(this::contacts, work.deliveries()::statuses, machine::epochMillis, metrics);
