@@ -21,8 +21,8 @@ public final class LargeRequestLane {
         workers = vertx.createSharedWorkerExecutor("request-parser", config.eventLoops());
     }
 
-    /** Starts a request with a body of this size. Call on an event loop. */
-    public <T> CompletionStage<T> start(int bytes, Supplier<CompletionStage<T>> request) {
+    /** Starts a step of a request that processes this many bytes. Call on an event loop. */
+    public <T> CompletionStage<T> start(long bytes, Supplier<CompletionStage<T>> request) {
         return bytes <= INLINE_MAX_BYTES
                 ? request.get()
                 : workers.executeBlocking(request::get, false)

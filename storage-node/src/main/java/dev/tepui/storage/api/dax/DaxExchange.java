@@ -231,7 +231,11 @@ final class DaxExchange {
                 changed = WRITES.contains(operation);
                 ResponseTree tree = new ResponseTree();
                 done.write(tree);
-                return written(out -> request.result().write(tree.root(), out));
+                message.memory().takeForResponse(tree.itemBytes());
+                return onEventLoop(loop.largeRequests()
+                        .start(
+                                tree.itemBytes(),
+                                () -> written(out -> request.result().write(tree.root(), out))));
             });
         });
     }

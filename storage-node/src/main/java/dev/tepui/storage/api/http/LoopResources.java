@@ -23,7 +23,7 @@ final class LoopResources {
     final ResponseSender sender;
 
     /** Holds each response that is written on the loop. */
-    final ResponseBuffer buffer = new ResponseBuffer();
+    final ResponseBuffer buffer = new ResponseBuffer(true);
 
     Context context;
     TicketReleases releases;

@@ -136,11 +136,7 @@ final class OperationExchange implements RequestOrigin {
     private void finish(Operation.ResponseBody response, Throwable failure) {
         ContentCoding.Preference accepted = ResponseSender.acceptedBy(request);
         if (failure == null && admission != null && admission.readBytes() > INLINE_READ_MAX_BYTES) {
-            buffer = new ResponseBuffer();
-            loop.writers
-                    .executeBlocking(() -> write(response, null, accepted), false)
-                    .onComplete(error -> end(() -> send(error), true), broken -> finish(null, broken))
-                    .onComplete(sent -> buffer.close());
+            respondFromWorker(response, null, accepted);
         } else if (failure instanceof RequestBody.TooLargeException) {
             end(this::rejectAsTooLarge, false);
         } else {
@@ -148,9 +144,31 @@ final class OperationExchange implements RequestOrigin {
             if (error != null && admission != null && admission.wasEvicted()) {
                 rejectLater(error, accepted);
             } else {
-                end(() -> send(write(response, error, accepted)), error == null);
+                respond(response, error, accepted);
             }
         }
+    }
+
+    /**
+     * The size of a response is unknown until it is written: the JSON of numbers can be forty times that of an item.
+     */
+    private void respond(Operation.ResponseBody response, ApiError error, ContentCoding.Preference accepted) {
+        ApiError sent;
+        try {
+            sent = write(response, error, accepted);
+        } catch (ResponseBuffer.TooLongException tooLong) {
+            respondFromWorker(response, error, accepted);
+            return;
+        }
+        end(() -> send(sent), error == null);
+    }
+
+    private void respondFromWorker(Operation.ResponseBody response, ApiError error, ContentCoding.Preference accepted) {
+        buffer = new ResponseBuffer(false);
+        loop.writers
+                .executeBlocking(() -> write(response, error, accepted), false)
+                .onComplete(sent -> end(() -> send(sent), error == null), broken -> finish(null, broken))
+                .onComplete(sent -> buffer.close());
     }
 
     private void end(Runnable response, boolean hasSucceeded) {
@@ -223,6 +241,8 @@ final class OperationExchange implements RequestOrigin {
         ApiError sent = error;
         try {
             buffer.write(error == null ? response : out -> Dispatcher.write(out, error, operation), body.memory());
+        } catch (ResponseBuffer.TooLongException tooLong) {
+            throw tooLong;
         } catch (RuntimeException failure) {
             ApiError unsendable = errorOfUnsendable(failure);
             buffer.writeShort(out -> Dispatcher.write(out, unsendable, operation));

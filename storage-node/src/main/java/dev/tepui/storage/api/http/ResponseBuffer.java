@@ -7,6 +7,14 @@ import dev.tepui.storage.wire.json.JsonText;
 
 /** Holds the body of one response at a time, as it is sent. Not thread-safe. */
 final class ResponseBuffer implements AutoCloseable {
+    /** Ends the writing of a response that would occupy an event loop for too long. */
+    static final class TooLongException extends RuntimeException {
+        private TooLongException() {
+            super(null, null, false, false);
+        }
+    }
+
+    private final boolean isOfLoop;
     private final JsonText output = JsonText.reusable(this::grow);
     private final Compression compression = new Compression();
     private ContentCoding coding = ContentCoding.IDENTITY;
@@ -16,11 +24,16 @@ final class ResponseBuffer implements AutoCloseable {
 
     private long chargedBytes;
 
+    ResponseBuffer(boolean isOfLoop) {
+        this.isOfLoop = isOfLoop;
+    }
+
     /**
      * Replaces the body with a response. The JSON of tiny elements is many times as large as the stored items, so the
      * body is charged to the request while it grows.
      *
      * @throws ApiError a throttling error if there is no memory for the response
+     * @throws TooLongException if the buffer of an event loop would exceed the size that it keeps
      */
     void write(Operation.ResponseBody response, RequestMemory memory) {
         clear();
@@ -40,6 +53,9 @@ final class ResponseBuffer implements AutoCloseable {
     private void grow(int bytes) {
         if (charged != null && bytes > JsonText.KEPT_MAX_BYTES) {
             chargedBytes += charged.takeForResponse(bytes);
+            if (isOfLoop) {
+                throw new TooLongException();
+            }
         }
     }
 

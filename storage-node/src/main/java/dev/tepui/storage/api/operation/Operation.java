@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 
 /** One operation of the API. Thread-safe. Non-blocking. */
 public interface Operation {
-    /** Writes the body of a successful response. Called once, on any thread. */
+    /** Writes the body of a successful response. Called on any thread, and again if the output has thrown. */
     @FunctionalInterface
     interface ResponseBody {
         /** Writes one JSON object. */

@@ -8,6 +8,7 @@ import dev.tepui.storage.api.connection.ApiServerConfig;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +59,21 @@ class LargeResponsesTest {
             connection.send(batchGet(1));
             assertThat(connection.read().status()).isEqualTo(200);
         }
+    }
+
+    @Test
+    void shouldWriteTheLongResponseToAWriteOutsideTheEventLoop() {
+        start(64 << 20);
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+
+        String deleted = server.call(
+                        "DeleteItem",
+                        "{\"TableName\":\"large\",\"Key\":{\"id\":{\"N\":\"1\"}},\"ReturnValues\":\"ALL_OLD\"}")
+                .body();
+
+        assertThat(deleted).startsWith("{\"Attributes\"").hasSizeBetween(VALUE_BYTES, VALUE_BYTES + 100);
+        assertThat(Thread.getAllStackTraces().keySet())
+                .anyMatch(thread -> !before.contains(thread) && thread.getName().startsWith("response-writer"));
     }
 
     @Test

@@ -31,6 +31,13 @@ public final class ResponseTree implements JsonOutput {
     private String name;
     private Map<String, Object> response;
 
+    private long itemBytes;
+
+    /** The size of the stored items in the response. */
+    public long itemBytes() {
+        return itemBytes;
+    }
+
     /** The whole response, once its object has ended. */
     public Map<String, Object> root() {
         return response;
@@ -111,6 +118,7 @@ public final class ResponseTree implements JsonOutput {
 
     @Override
     public ResponseTree item(Bytes encoded) {
+        itemBytes += encoded.array().length;
         return add((Item) () -> ItemCodec.decode(encoded.array()).attributes());
     }
 

@@ -46,7 +46,6 @@ public record PageResponse(Call call, PageRequest request, IndexAccess index, Pa
             out.name("Items").beginArray();
             count = writeItems(out);
             out.endArray();
-            call.recordReturnedItems(index.table(), count);
         }
         out.member("Count", count);
         out.member("ScannedCount", page.items().size());
@@ -56,6 +55,9 @@ public record PageResponse(Call call, PageRequest request, IndexAccess index, Pa
         }
         writeCapacity(out);
         out.endObject();
+        if (selection.kind() != Selection.Kind.COUNT) {
+            call.recordReturnedItems(index.table(), count);
+        }
     }
 
     private int count() {

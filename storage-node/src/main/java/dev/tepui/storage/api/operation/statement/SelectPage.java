@@ -26,7 +26,7 @@ record SelectPage(Statement.Select select, PageResponse response, int range) {
             items += writeItem(out, i) ? 1 : 0;
         }
         out.endArray();
-        response.call().recordReturnedItems(response.index().table(), items);
+
         Map<String, AttributeValue> lastKey = response.page().lastKey();
         if (lastKey != null) {
             out.member("NextToken", new StatementToken(range, lastKey).text(statement));
@@ -36,6 +36,7 @@ record SelectPage(Statement.Select select, PageResponse response, int range) {
             out.name("LastEvaluatedKey").item(lastKey);
         }
         out.endObject();
+        response.call().recordReturnedItems(response.index().table(), items);
     }
 
     /** Returns false if the item is skipped. */

@@ -107,14 +107,14 @@ record GroupLogCopy(RocksDB source, List<ColumnFamilyHandle> families, LogStore 
     private boolean tryAdd(long index, org.rocksdb.WriteBatch batch) throws RocksDBException {
         byte[] key = LogStore.entryKey(group, index);
         byte[] value = read(families.getFirst(), key);
-LogEntry entry = decode(key, value);
-if (entry == null) {
-// The log of a quiet group ends with the configurations of its elections, which are stored twice.
-byte[] configuration = read(families.get(1), key);
-entry = decode(key, configuration);
-value = entry == null ? null : target.seal(key, configuration);
-}
-if (entry != null) {
+        LogEntry entry = decode(key, value);
+        if (entry == null) {
+            // The log of a quiet group ends with the configurations of its elections, which are stored twice.
+            byte[] configuration = read(families.get(1), key);
+            entry = decode(key, configuration);
+            value = entry == null ? null : target.seal(key, configuration);
+        }
+        if (entry != null) {
             batch.put(target.family(Part.ENTRIES), key, value);
             if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
                 batch.put(target.family(Part.CONFIGURATIONS), key, target.open(key, value));
@@ -124,13 +124,20 @@ if (entry != null) {
     }
 
     /** Null if the value is missing or damaged. */
-private byte[] read(ColumnFamilyHandle family, byte[] key) {
-try { return source.get(family, key); } catch (RocksDBException e) { requireDamage(e); return null; }
-}
+    private byte[] read(ColumnFamilyHandle family, byte[] key) {
+        try {
+            return source.get(family, key);
+        } catch (RocksDBException e) {
+            requireDamage(e);
+            return null;
+        }
+    }
 
-private LogEntry decode(byte[] key, byte[] valueOrNull) { return valueOrNull == null ? null : target.decode(key, valueOrNull, Damage.Finder.STARTUP); }
+    private LogEntry decode(byte[] key, byte[] valueOrNull) {
+        return valueOrNull == null ? null : target.decode(key, valueOrNull, Damage.Finder.STARTUP);
+    }
 
-/** Ensures that a valid snapshot stands for all entries before {@code kept}. */
+    /** Ensures that a valid snapshot stands for all entries before {@code kept}. */
     private boolean tryCoverWithSnapshot(long kept, long last) throws RocksDBException, IOException {
         SnapshotDirectory snapshots = new SnapshotDirectory(salvage.settings().snapshots(group));
         Optional<SnapshotMeta> valid = Optional.empty();
