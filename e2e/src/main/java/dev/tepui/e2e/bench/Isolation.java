@@ -71,6 +71,7 @@ final class Isolation {
         scenarios.put("overload", this::overload);
         scenarios.put("hot-key", this::hotKey);
         scenarios.put("scans", this::scans);
+        scenarios.put("verification", this::verification);
         // Before the table gets indexes.
         scenarios.put("restore", this::restore);
         scenarios.put("backfill", this::backfill);
@@ -147,6 +148,17 @@ final class Isolation {
         send(scan, Load.closed(SCANS, size.steady()));
         SETTLED.await(pool.target());
         beside("Eight scans of another table", scan, closed(SCANS));
+    }
+
+    private void verification() throws IOException {
+        jobTable();
+        VerificationPass idle = VerificationPass.run(pool.members(), PATIENCE);
+        report.addFigure("Verification of an idle pool", idle.rates(), "");
+        SETTLED.await(pool.target());
+        CompletableFuture<VerificationPass> busy =
+                Concurrently.start(() -> VerificationPass.run(pool.members(), PATIENCE));
+        during("All files are checked and all replicas compared", busy, members(), size.measured());
+        report.addFigure("Verification beside the client", busy.join().rates(), "");
     }
 
     private void backfill() throws IOException {
