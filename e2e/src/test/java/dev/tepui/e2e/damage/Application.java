@@ -6,6 +6,7 @@ import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.client.SimpleTables;
 import dev.tepui.e2e.scenario.Ledger;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -101,7 +102,7 @@ final class Application implements AutoCloseable {
 
     /** Checks that strongly consistent reads return all that has been acknowledged, and that no call has failed. */
     void assertUnharmed() {
-        assertDocuments(client, true);
+        assertDocuments();
         if (ledger != null) {
             ledger.assertNothingLost(client);
         }
@@ -112,8 +113,24 @@ final class Application implements AutoCloseable {
         assertThat(errors).as("errors that the application has seen").isEmpty();
     }
 
-    synchronized void assertDocuments(DynamoDbClient reader, boolean consistent) {
-        long right = reader.scanPaginator(scan -> scan.tableName(DOCUMENTS).consistentRead(consistent)).items().stream()
+    /** Makes a member read all documents, but is much cheaper than comparing their content. */
+    synchronized void assertCounters(DynamoDbClient reader, boolean consistent) {
+        int[] found = new int[ITEMS];
+        Arrays.fill(found, -1);
+        reader.scanPaginator(scan ->
+                        scan.tableName(DOCUMENTS).projectionExpression("pk, n").consistentRead(consistent))
+                .items()
+                .forEach(item -> found[Integer.parseInt(item.get("pk").s())] =
+                        Integer.parseInt(item.get("n").n()));
+        assertThat(found).isEqualTo(counters);
+    }
+
+    void assertCounters() {
+        assertCounters(client, true);
+    }
+
+    private synchronized void assertDocuments() {
+        long right = client.scanPaginator(scan -> scan.tableName(DOCUMENTS).consistentRead(true)).items().stream()
                 .filter(item ->
                         item.equals(document(Integer.parseInt(item.get("pk").s()))))
                 .count();

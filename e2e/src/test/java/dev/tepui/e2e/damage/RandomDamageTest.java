@@ -40,7 +40,7 @@ class RandomDamageTest {
     @Test
     @Timeout(600)
     void shouldRepairAFewFiles() throws IOException {
-        run(true, 1, 3);
+        run(true, 4, 3);
     }
 
     @Slow
@@ -61,6 +61,7 @@ class RandomDamageTest {
             for (long seed = firstSeed; seed < firstSeed + rounds; seed++) {
                 play(seed, pool, application);
             }
+            application.assertUnharmed();
         }
     }
 
@@ -76,12 +77,12 @@ class RandomDamageTest {
         }
         // First the start and the requests get their chance to meet the damage, and then the scrubber.
         pool.awaitHealthy();
-        application.assertUnharmed();
+        application.assertCounters();
         pool.scrub(member);
         pool.awaitHealthy();
         try (DynamoDbClient own = pool.clientOf(member)) {
             SupervisedPool.patiently("the member has all documents")
-                    .untilAsserted(() -> application.assertDocuments(own, false));
+                    .untilAsserted(() -> application.assertCounters(own, false));
         }
         pool.awaitHealthy();
         application.assertNoErrors();
