@@ -130,7 +130,7 @@ final class SupervisedPool implements AutoCloseable {
             JsonNode scrub = status(member).at("/integrity/scrub");
             boolean isDone = scrub.path("verifiedAtMillis").asLong() >= now;
             if (!isDone && scrub.path("startedAtMillis").asLong() < now) {
-                pool.admin(member, "POST", "/v1/verify", "");
+                pool.admin(member, "POST", "/v1/verify", "{\"sinceMillis\": " + now + "}");
             }
             return isDone;
         });

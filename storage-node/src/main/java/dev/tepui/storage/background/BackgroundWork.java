@@ -9,6 +9,7 @@ import dev.tepui.storage.background.archiving.ArchiveObserver;
 import dev.tepui.storage.background.archiving.ArchiveWork;
 import dev.tepui.storage.background.archiving.PooledArchiveThreads;
 import dev.tepui.storage.background.archiving.ShutdownArchiver;
+import dev.tepui.storage.background.comparison.ReplicaComparisons;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
@@ -125,13 +126,15 @@ public final class BackgroundWork implements AutoCloseable {
      * @param collectionMaxBytes the maximum size of an item collection
      * @param archiveMillis the interval at which changes are copied to the object store
      * @param archiveBacklogBytes the maximum size of unarchived changes; 0 for a tenth of the data volume
+     * @param verificationMillis the time within which the replicas of every group are compared
      */
     public record Limits(
             long streamRetentionMillis,
             long collectionMaxBytes,
             long archiveMillis,
             long archiveBacklogBytes,
-            AllowedSources migrationSources) {}
+            AllowedSources migrationSources,
+            long verificationMillis) {}
 
     private final List<Worker> workers = new ArrayList<>();
     private final RegionWork regions;
@@ -141,6 +144,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final TransactionRecovery transactionRecovery;
     private final SplitCoordinator splitting;
     private final PoolVersionUpgrader versionUpgrader;
+    private final ReplicaComparisons comparisons;
     private final CrashGuard crashGuard;
     private final ArchiveWork archiveWork;
     private final ShutdownArchiver finalArchiving;
@@ -180,6 +184,7 @@ public final class BackgroundWork implements AutoCloseable {
         splitting = add(new SplitCoordinator(
                 new SplitCoordinator.Parts(groups, pool.placements(), pool.consensus()::replica, runner)));
         add(new RecoveryRepair(pool, runner));
+        comparisons = add(new ReplicaComparisons(pool, runner, limits.verificationMillis()));
         add(new HotGroupDetector(new HotGroupDetector.Parts(
                 groups,
                 pool.placements(),
@@ -390,6 +395,11 @@ public final class BackgroundWork implements AutoCloseable {
     /** The step of the shutdown that archives the last writes. */
     public ShutdownArchiver finalArchiving() {
         return finalArchiving;
+    }
+
+    /** Returns the comparison of replicas. */
+    public ReplicaComparisons comparisons() {
+        return comparisons;
     }
 
     /** Returns the task that splits groups. */

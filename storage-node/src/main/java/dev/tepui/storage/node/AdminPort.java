@@ -4,6 +4,7 @@ import dev.tepui.storage.node.admin.AdminRoutes;
 import dev.tepui.storage.node.admin.AdminServer;
 import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.admin.BackupAdmin;
+import dev.tepui.storage.node.admin.DifferenceAdmin;
 import dev.tepui.storage.node.admin.FenceAdmin;
 import dev.tepui.storage.node.admin.MemberAdmin;
 import dev.tepui.storage.node.admin.PlacementAdmin;
@@ -72,6 +73,7 @@ final class AdminPort {
                 .register(routes);
         new MemberAdmin(status, pool.membership(), pool.leadership()).register(routes);
         new RecoveryAdmin(pool.recovery(), pool.poisonEntries(), pool.placements()).register(routes, status);
+        new DifferenceAdmin(pool.locals(), pool::replicas).register(routes);
         new PlacementAdmin(tables, groups, pool.placements(), pool.placements()::poolVersion).register(routes, fences);
         new TableAdmin(tables, backups, states, definitions).register(routes, fences);
         new BackupAdmin(tables, groups, backups, configuration.region()).register(routes, fences);

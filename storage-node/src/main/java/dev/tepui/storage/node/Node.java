@@ -205,7 +205,7 @@ public final class Node implements AutoCloseable {
         Pacer pacer = pool.router().admission().budget().pacer(Work.SCRUB);
         Scrubber scrubber = new Scrubber(engines.verifiableFiles(), directory.scrub(), interval, scheduler, pacer);
         closing.add(scrubber::close);
-        return new IntegrityAdmin(incidents, pool.repairs(), scrubber, interval);
+        return new IntegrityAdmin(incidents, pool.repairs(), scrubber, work.comparisons(), interval);
     }
 
     private BackgroundWork.Parts workParts(
@@ -270,7 +270,8 @@ public final class Node implements AutoCloseable {
                 configuration.collectionMaxBytes(),
                 configuration.archiveMillis(),
                 configuration.archiveBacklogBytes(),
-                configuration.migrationSources());
+                configuration.migrationSources(),
+                configuration.verificationMillis());
     }
 
     private TlsState tlsState() {

@@ -4,6 +4,7 @@ import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.QuorumRecovery.StalledReplica;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.statemachine.ComparedReplica;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.PendingBootstrap;
 import dev.tepui.storage.group.statemachine.StoredGroup;
@@ -196,6 +197,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         Local local = locals.getAndSet(group + 1, null);
         if (local != null) {
             local.machine.vectors().close();
+            local.machine.comparison().discardSnapshot();
         }
     }
 
@@ -314,6 +316,11 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     public List<Integer> writtenHashes(int group) {
         Local local = local(group);
         return local == null ? List.of() : local.machine.writtenHashes();
+    }
+
+    /** Returns the local replica's part in comparisons; empty if there is no local replica. */
+    public Optional<ComparedReplica> comparison(int group) {
+        return Optional.ofNullable(local(group)).map(local -> local.machine.comparison());
     }
 
     /** Estimates the disk space of a group's items; 0 if it has no local replica. */

@@ -2,14 +2,19 @@ package dev.tepui.storage.pool;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.background.comparison.ReplicaComparisons;
 import dev.tepui.storage.background.maintenance.GroupMover;
 import dev.tepui.storage.background.maintenance.RecoveryRepair;
 import dev.tepui.storage.background.maintenance.SplitCoordinator;
+import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.raft.PoolIdentity;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.consensus.raft.RaftSettings;
+import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.memory.MemoryStore;
+import dev.tepui.storage.group.store.rocksdb.RocksStore;
+import dev.tepui.storage.group.store.rocksdb.StoreLimits;
 import dev.tepui.storage.group.vector.HnswFiles;
 import dev.tepui.storage.group.vector.VectorMemory;
 import dev.tepui.storage.model.command.Command;
@@ -17,6 +22,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
@@ -53,6 +59,9 @@ final class PoolInProcess implements AutoCloseable {
     /** The number of entries that triggers a purge; a split also triggers one. */
     long purgeEntries = 1L << 40;
 
+    /** Whether members use RocksDB instead, which loses nothing when a member is killed. */
+    boolean usesRocksDb;
+
     private final MemberList members;
 
     /** Creates a pool with the given number of zones and of members per zone. */
@@ -76,6 +85,8 @@ final class PoolInProcess implements AutoCloseable {
         long requiredEpoch;
 
         volatile PoolMember pool;
+        Store openStore;
+        ReplicaComparisons comparisons;
         private final Path root;
         private MemoryStore store = new MemoryStore();
         private NodeDirectory directory;
@@ -83,6 +94,7 @@ final class PoolInProcess implements AutoCloseable {
         private SplitCoordinator splitting;
         private GroupMover moves;
         private RecoveryRepair repair;
+        private BackgroundRunner runner;
         private RealTime time;
 
         Node(MemberList.Member self, Path root) {
@@ -92,12 +104,17 @@ final class PoolInProcess implements AutoCloseable {
 
         void start() {
             crashes.begin();
-            directory = NodeDirectory.open(root, "default", self.host());
+            Incidents incidents = new Incidents(
+                    root, System::currentTimeMillis, members.zones().size() > 1);
+            directory = NodeDirectory.open(root, "default", self.host(), incidents);
             if (!directory.node().formed()) {
                 // The directory of a fenced member has just been emptied.
                 store = new MemoryStore();
             }
             fill();
+            openStore = usesRocksDb
+                    ? RocksStore.open(directory.store(), new StoreLimits(8 << 20, 2 << 20, 0), null, incidents)
+                    : crashes.guard(store);
             time = new RealTime();
             Placements placements = new Placements(Placement.initial(members, directory.groups(groups)));
             consensus = new RaftConsensus(
@@ -114,7 +131,7 @@ final class PoolInProcess implements AutoCloseable {
                     new PoolIdentity("default", directory::poolId, placements::poolVersion));
             pool = new PoolMember(new PoolMember.Parts(
                     directory,
-                    crashes.guard(store),
+                    openStore,
                     crashes.guard(consensus),
                     placements,
                     self,
@@ -128,6 +145,9 @@ final class PoolInProcess implements AutoCloseable {
                     new SplitCoordinator.Parts(pool.groups(), placements, consensus::replica, time));
             moves = new GroupMover(
                     new GroupMover.Parts(pool.groups(), placements, consensus::replicas, self.address(), time));
+            runner = new BackgroundRunner(time);
+            comparisons =
+                    new ReplicaComparisons(pool, runner, Duration.ofDays(7).toMillis());
             consensus.messenger().handle(pool.messages());
             repair = new RecoveryRepair(pool, time);
             pool.recovery().requireEpoch(requiredEpoch, "pool-id");
@@ -136,6 +156,7 @@ final class PoolInProcess implements AutoCloseable {
             splitting.start();
             moves.start();
             repair.start();
+            comparisons.start();
         }
 
         /** The store is in memory, but the data directory expects the store's directory to exist. */
@@ -174,10 +195,15 @@ final class PoolInProcess implements AutoCloseable {
             splitting.close();
             moves.close();
             repair.close();
+            comparisons.close();
+            runner.close();
             pool.stop();
             consensus.kill();
             pool.close();
             time.timer.shutdownNow();
+            if (usesRocksDb) {
+                openStore.close();
+            }
             directory.close();
             pool = null;
             store = store.crashed();

@@ -45,6 +45,7 @@ final class GroupSplitter {
         splitter.copyChangeLog();
         splitter.splitStatistics();
         splitter.splitExpiries();
+        splitter.copyComparison();
         splitter.finish(position, bootstrap);
         store.write(splitter.writes);
     }
@@ -59,6 +60,15 @@ final class GroupSplitter {
 
     private void put(Family family, byte[] key, byte[] value) {
         writes.put(family, StoreLayout.transposed(key, split.parent(), split.child()), value);
+    }
+
+    /** The new group's replicas have been verified exactly as far as the parent's. */
+    private void copyComparison() {
+        byte[] key = StoreLayout.comparison(split.parent());
+        byte[] state = before.get(Family.CATALOGUE, key);
+        if (state != null) {
+            put(Family.CATALOGUE, key, state);
+        }
     }
 
     /** Copies everything except the change records, of which there may be very many. */

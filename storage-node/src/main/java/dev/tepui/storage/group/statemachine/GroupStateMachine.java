@@ -56,6 +56,7 @@ public final class GroupStateMachine implements StateMachine {
     private final LargeItemPermits permits;
     private final GroupVectors vectors;
     private final PublishedCatalogue catalogue;
+    private final ComparedReplica comparison;
     private final RecentWrites recentWrites = new RecentWrites();
     private final UnappliedWrites unappliedWrites = new UnappliedWrites();
     private final WrittenHashes writtenHashes = new WrittenHashes();
@@ -124,8 +125,10 @@ public final class GroupStateMachine implements StateMachine {
         imports = store.get(Family.META, StoreLayout.importing(shard.group())) == null ? 0 : 1;
         applied = hasCompleteState() ? AppliedPosition.of(store, shard.group()) : AppliedPosition.START;
         catalogue = new PublishedCatalogue(shard, store);
+        comparison = new ComparedReplica(store, shard.group());
         if (hasCompleteState()) {
             catalogue.loadAll();
+            comparison.load();
         }
         recentWrites.reset(applied.index());
     }
@@ -165,6 +168,9 @@ public final class GroupStateMachine implements StateMachine {
                     overlay.add(rules.transition().pruneHistory(last.index(), entry.index()));
                     save(overlay, last);
                     overlay = new Overlay(cached);
+                }
+                if (request.command() instanceof Command.HoldSnapshot) {
+                    comparison.holdSnapshot(entry.index(), rules.ownership().shard());
                 }
                 if (request.command() instanceof Command.OfParent step && !shard.isCatalogue()) {
                     Reply reply = switch (step) {
@@ -210,6 +216,7 @@ public final class GroupStateMachine implements StateMachine {
         }
         if (overlay.touches(Family.CATALOGUE)) {
             catalogue.load(overlay.keys(Family.CATALOGUE));
+            comparison.written(overlay.keys(Family.CATALOGUE));
         }
         // Set after the catalogue is published, because a thread that waited for this position reads the catalogue
         // next.
@@ -280,6 +287,8 @@ public final class GroupStateMachine implements StateMachine {
         GroupSplitter.perform(store, ownership, split, position, bootstrap);
         // Must happen before the new group can be bootstrapped and written to; see respond.
         rules = rules(ownership.without(split));
+        // A repair of the new group could delete files that the snapshot needs.
+        comparison.discardSnapshot();
         applied = position;
         splitListener.accept(bootstrap);
         return new Reply.SplitAt(split.index(), split.atMillis());
@@ -359,11 +368,13 @@ public final class GroupStateMachine implements StateMachine {
         applied = AppliedPosition.START;
         splitCopy = null;
         vectors.forget();
+        comparison.discardSnapshot();
         stored().importFrom(directory, manifest, replaced);
 
         rules = rules(HashOwnership.of(store, shard));
         cached = new CachedState(store, shard.group());
         catalogue.loadAll();
+        comparison.load();
         recentWrites.reset(manifest.position().index());
         applied = manifest.position();
         // Again, because another thread may have loaded vectors in the meantime.
@@ -433,6 +444,11 @@ public final class GroupStateMachine implements StateMachine {
             throw new IllegalStateException("group " + shard.group() + " is installing a snapshot");
         }
         return reply;
+    }
+
+    /** This replica's part in the comparison of the group's replicas. */
+    public ComparedReplica comparison() {
+        return comparison;
     }
 
     /** The vectors that are held for the group. */

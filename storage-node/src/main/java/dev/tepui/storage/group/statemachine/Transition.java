@@ -49,6 +49,7 @@ final class Transition {
      */
     static boolean scansAll(Command command) {
         return command instanceof Command.OfParent
+                || command instanceof Command.HoldSnapshot
                 || command instanceof Command.BeginSplit
                 || command instanceof Command.BeginBulkPut
                 || command instanceof Command.FinishRecovery;
@@ -98,6 +99,11 @@ final class Transition {
                 shard.isCatalogue() ? misrouted(shard, command) : data.apply(command, request, step);
             case CatalogueCommand command ->
                 shard.isCatalogue() ? catalogue.apply(command, step) : misrouted(shard, command);
+            case Command.HoldSnapshot() -> new Reply.Done();
+            case Command.RecordComparison(var state) -> {
+                ComparedReplica.save(step.writes(), shard.group(), state);
+                yield new Reply.Done();
+            }
         };
     }
 

@@ -26,9 +26,11 @@ public sealed interface Command
                 BackupCommands,
                 RestoreCommands,
                 RegionCommands,
-                MigrationCommands
+                MigrationCommands,
+                ComparisonCommands
         permits DataCommand,
                 CatalogueCommand,
+                ComparisonCommands.OfComparison,
                 SplitCommands.OfSplitting,
                 RecoveryCommands.OfRecovery,
                 RestoreCommands.OfRestore,

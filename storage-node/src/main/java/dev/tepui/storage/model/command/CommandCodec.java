@@ -2,6 +2,7 @@ package dev.tepui.storage.model.command;
 
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
+import dev.tepui.storage.model.encoding.ComparisonCodec;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.List;
@@ -59,6 +60,9 @@ public final class CommandCodec {
             case Command.OfExpiry ofExpiry -> ExpiryCommandCodec.put(out, ofExpiry);
             case Command.OfCatalogue ofCatalogue -> CatalogueCommandCodec.put(out, ofCatalogue);
             case Command.OfPool ofPool -> PoolCommandCodec.put(out, ofPool);
+            case Command.HoldSnapshot() -> CommandKind.HOLD_SNAPSHOT.put(out);
+            case Command.RecordComparison(var state) ->
+                ComparisonCodec.putState(CommandKind.RECORD_COMPARISON.put(out), state);
         }
     }
 
@@ -85,6 +89,8 @@ public final class CommandCodec {
         return Attempt.get(CommandKind.get(in), in) == null ? afterHeader : in.position();
     }
 
+    // Only a single switch lets the compiler check that every kind is decoded.
+    @SuppressWarnings("checkstyle:MethodLength")
     static Command get(CommandKind kind, BinaryReader in) {
         return switch (kind) {
             case PUT_ITEM, DELETE_ITEM, UPDATE_ITEM, CHECK_ITEM, SERVICE_RULES, BOUNDED_RULES ->
@@ -152,6 +158,8 @@ public final class CommandCodec {
                     KEEP_ATTRIBUTE_LIST -> CatalogueCommandCodec.get(kind, in);
             case SET_SWEEPS, SET_QUOTAS, REPLACE_TAKEOVER, PLACE_POOL, MOVE_GROUP, NOTE_ARRIVAL, RAISE_VERSION ->
                 PoolCommandCodec.get(kind, in);
+            case HOLD_SNAPSHOT -> new Command.HoldSnapshot();
+            case RECORD_COMPARISON -> new Command.RecordComparison(ComparisonCodec.getState(in));
             case ATTEMPT, FENCED_ATTEMPT -> throw kind.unexpected("command");
         };
     }

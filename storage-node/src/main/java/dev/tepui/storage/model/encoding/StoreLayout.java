@@ -42,6 +42,7 @@ import java.util.UUID;
  *            | group 4 · 's'                                   | version 01 · sweep settings, see TableCodec
  *            | group 4 · 't' · name, UTF-8                     | table, see TableCodec
  *            | group 4 · 'v'                                   | takeover state, see TakeoverCodec
+ *            | group 4 · 'w'                                   | in every group: see ComparisonCodec
  * CHANGES    | group 4 · table 4                               | captures, see ChangeCodec
  *            | group 4 · table 4 · index 8 · ordinal 4         | change, see ChangeCodec
  *            | group 4 · global index 4                        | version 01 · number varint
@@ -94,6 +95,7 @@ public final class StoreLayout {
     private static final int PLACEMENT = 'p';
     private static final int QUOTAS = 'q';
     private static final int TAKEOVER = 'v';
+    private static final int COMPARISON = 'w';
     private static final int ATTRIBUTE_LIST_BYTES = 'm';
 
     private StoreLayout() {}
@@ -294,6 +296,11 @@ public final class StoreLayout {
     /** CATALOGUE: the pool's predecessors and the tables that it holds back. */
     public static byte[] takeover(int group) {
         return new BinaryWriter(5).putInt(group).putByte(TAKEOVER).toByteArray();
+    }
+
+    /** CATALOGUE: the state of the comparison of replicas, which data groups have too. */
+    public static byte[] comparison(int group) {
+        return new BinaryWriter(5).putInt(group).putByte(COMPARISON).toByteArray();
     }
 
     /** CATALOGUE: the total size of all attribute lists. */

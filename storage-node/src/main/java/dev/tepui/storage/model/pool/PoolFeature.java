@@ -67,6 +67,8 @@ public enum PoolFeature {
     CUTOVER_TRACKING(13, "A migration can set quietPeriodSeconds"),
     /** A removed migration waits for late changes. Its checkpoint tracks them, and has the sums of a verification. */
     DEFERRED_MIGRATION_END(14),
+    /** The voters of each group compare their data. */
+    REPLICA_COMPARISON(14),
     /** Transactions and backfills limit the stored items that one log entry copies. */
     BOUNDED_ENTRIES(14);
 

@@ -1,23 +1,36 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.Bodies;
 import dev.tepui.admin.IntegrityState;
+import dev.tepui.storage.background.comparison.ReplicaComparisons;
+import dev.tepui.storage.model.comparison.ComparisonState;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.repair.ReplicaRepairs;
 import dev.tepui.storage.pool.repair.Scrubber;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Serves the admin route and the status section for the verification and repair of this member's data. */
-public record IntegrityAdmin(Incidents incidents, ReplicaRepairs repairs, Scrubber scrubber, long intervalMillis) {
+public record IntegrityAdmin(
+        Incidents incidents,
+        ReplicaRepairs repairs,
+        Scrubber scrubber,
+        ReplicaComparisons comparisons,
+        long intervalMillis) {
 
     /** Adds them. */
     public void register(AdminRoutes routes, StatusReport status) {
-        routes.addNodeRoute("POST /v1/verify", request -> {
-            scrubber.requestPass();
-            return CompletableFuture.completedFuture(AdminResponse.ok());
-        });
+        routes.addNodeRoute(
+                "POST /v1/verify",
+                request -> request.body(Bodies.Verification.class).thenApply(this::verify));
         status.add(all -> all.put("integrity", state()));
+    }
+
+    private AdminResponse verify(Bodies.Verification body) {
+        if (scrubber.progress().verifiedAtMillis() < body.sinceMillis()) {
+            scrubber.requestPass();
+        }
+        comparisons.request(body.sinceMillis());
+        return AdminResponse.ok();
     }
 
     /** Does not block. */
@@ -31,9 +44,23 @@ public record IntegrityAdmin(Incidents incidents, ReplicaRepairs repairs, Scrubb
                         orNull(scrub.startedAtMillis()),
                         scrub.bytesDone(),
                         scrub.bytesTotal()),
-                List.of(),
+                comparisons.statuses().stream()
+                        .map(IntegrityAdmin::describeComparison)
+                        .toList(),
                 incidents.all().stream().map(this::describe).toList(),
                 incidents.isDiskFailing());
+    }
+
+    private static IntegrityState.Comparison describeComparison(ReplicaComparisons.Status status) {
+        ComparisonState state = status.state();
+        ComparisonState.Pass pass = state.pass();
+        return new IntegrityState.Comparison(
+                status.group(),
+                orNull(state.verifiedMillis()),
+                pass == null ? null : pass.startedMillis(),
+                pass == null ? 0 : pass.progress(),
+                status.obstacle(),
+                state.result() == ComparisonState.Result.NO_MAJORITY);
     }
 
     private IntegrityState.Damage describe(Incident incident) {

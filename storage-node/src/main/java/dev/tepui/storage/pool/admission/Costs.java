@@ -21,6 +21,11 @@ public final class Costs {
         return READ + READ_ITEM * items + bytes / READ_BYTES_PER_MICRO;
     }
 
+    /** The cost of one more item in a scan. */
+    public static long ofScannedItem(long bytes) {
+        return ofRead(1, bytes) - READ;
+    }
+
     /** The cost of one log entry that writes items. */
     public static long ofWrite(int items, long bytes) {
         return LOG_ENTRY + WRITTEN_ITEM * items + ofBytes(bytes);

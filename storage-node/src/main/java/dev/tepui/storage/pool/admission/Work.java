@@ -20,6 +20,8 @@ public enum Work {
     ARCHIVE,
     /** Compares a global table with other regions. */
     ANTI_ENTROPY,
+    /** Computes digests for the comparison of a group's replicas. */
+    COMPARISON,
     /** Indexes and deletes expired items. */
     EXPIRY,
     /** Builds an HNSW index. */

@@ -58,6 +58,8 @@ public final class UpgradeGate {
         return switch (command) {
             case CatalogueCommand ofCatalogue -> catalogueCommandUses(ofCatalogue, feature);
             case DataCommand ofData -> dataCommandUses(ofData, feature);
+            case Command.HoldSnapshot ignored -> feature == PoolFeature.REPLICA_COMPARISON;
+            case Command.RecordComparison ignored -> feature == PoolFeature.REPLICA_COMPARISON;
         };
     }
 

@@ -45,6 +45,10 @@ public enum MessageKind {
     REVOCATION(39),
     /** Asks a member how far it is with its shutdown. From pool version 10. */
     SHUTDOWN_POLL(64),
+    /** Asks a voter for the digest of a range. From pool version 14. */
+    RANGE_DIGEST(70),
+    /** Reports to a voter that its replica differs from the majority. From pool version 14. */
+    DIVERGENCE(71),
     /** Asks a member for the traffic of the hottest keys of a table or index. From pool version 11. */
     KEY_TRAFFIC(75),
     /** Reports the functions whose instances are connected to the sender. From pool version 12. */

@@ -256,6 +256,7 @@ class CommandCodecTest {
         TransactionMessages.add(all);
         ArchiveMessages.add(all);
         MigrationMessages.add(all);
+        ComparisonMessages.add(all);
         addReplies(all);
         addReads(all);
         return all;

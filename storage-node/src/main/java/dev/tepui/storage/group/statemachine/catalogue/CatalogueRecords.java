@@ -84,9 +84,11 @@ public record CatalogueRecords(int group) {
      * @param changedOrNull the changed keys, or null for all keys
      */
     public Catalogue load(Catalogue before, Set<Bytes> changedOrNull, ReadView view) {
-        // Members cache by the catalogue's identity, and checkpoints of migrations are not part of it.
+        // Members cache by the catalogue's identity, and the progress of migrations and comparisons is not part of it.
+        Bytes comparison = new Bytes(StoreLayout.comparison(group));
         if (changedOrNull != null
-                && changedOrNull.stream().allMatch(key -> Entries.MIGRATIONS.name(key.array()) != null)) {
+                && changedOrNull.stream()
+                        .allMatch(key -> key.equals(comparison) || Entries.MIGRATIONS.name(key.array()) != null)) {
             return before;
         }
         Changes changes = new Changes(changedOrNull, view);
