@@ -72,7 +72,7 @@ final class SimulatedAdapters implements Adapters, Network {
             throw new UncheckedIOException(e);
         }
         return new SimulatedEngines(
-                member.store(),
+                new DamageableStore(member.store(), member.badFile, directory.incidents()),
                 member.pool().groups().open(process, member.address()),
                 member.volume(),
                 new LocalVectors.Storage(new VectorMemory(VECTOR_BYTES), new HnswFiles(directory.hnsw(), null)));

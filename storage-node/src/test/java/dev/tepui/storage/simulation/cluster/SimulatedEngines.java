@@ -6,8 +6,8 @@ import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
+import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
-import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteStalls;
 import dev.tepui.storage.node.Engines;
 import dev.tepui.storage.node.metrics.WritePathMetrics;
@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /** An in-memory store that has no compactions, and the simulated consensus engine. */
-record SimulatedEngines(Store store, Consensus consensus, ResourcePressure.Volume volume, LocalVectors.Storage vectors)
+record SimulatedEngines(
+        DamageableStore store, Consensus consensus, ResourcePressure.Volume volume, LocalVectors.Storage vectors)
         implements Engines, Compactions {
 
     @Override
@@ -35,6 +36,11 @@ record SimulatedEngines(Store store, Consensus consensus, ResourcePressure.Volum
     @Override
     public List<EncryptedFiles> encryptedFiles() {
         return List.of();
+    }
+
+    @Override
+    public List<VerifiableFiles> verifiableFiles() {
+        return List.of(store);
     }
 
     @Override

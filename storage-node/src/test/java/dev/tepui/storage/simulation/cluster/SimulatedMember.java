@@ -2,6 +2,7 @@ package dev.tepui.storage.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.Node;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A pod with its volume and its clock. It runs the same {@link Node} as production. */
 public final class SimulatedMember {
@@ -23,6 +25,9 @@ public final class SimulatedMember {
 
     /** The default termination grace period of Kubernetes. */
     private static final long GRACE_MILLIS = 30_000;
+
+    /** See {@link DamageableStore}. */
+    final AtomicReference<Damage> badFile = new AtomicReference<>();
 
     private final World world;
     private final SimulatedPool pool;
@@ -110,6 +115,7 @@ public final class SimulatedMember {
         crash();
         store = new MemoryStore();
         pool.groups().eraseDisk(address());
+        badFile.set(null);
         volumes++;
     }
 
@@ -168,7 +174,7 @@ public final class SimulatedMember {
                 () -> VOLUME_BYTES, () -> isVolumeFull ? 0 : VOLUME_BYTES / 2, Disk.AUTOMATIC_RESERVE);
     }
 
-    private Path directory() {
+    Path directory() {
         return world.directory.resolve(host + "-" + volumes);
     }
 

@@ -22,6 +22,7 @@ public final class SimulatedPool {
     private final World world;
     private final String region;
     private final SimulatedGroups groups;
+    private final PoolIntegrity integrity;
     private final List<SimulatedMember> members = new ArrayList<>();
     private int supportedVersion = PoolVersion.FIRST;
 
@@ -29,6 +30,7 @@ public final class SimulatedPool {
         this.world = world;
         this.region = region;
         groups = new SimulatedGroups(world.links, world.directory.resolve(region));
+        integrity = new PoolIntegrity(world, this);
         groups.observeProposals(this::onProposal);
     }
 
@@ -36,6 +38,9 @@ public final class SimulatedPool {
         Command command = CommandCodec.decodeRequest(request).command();
         if (command instanceof Command.RaiseVersion(int version)) {
             supportedVersion = Math.max(supportedVersion, version);
+        }
+        if (command instanceof Command.RecordComparison(var state)) {
+            integrity.checkProposal(state);
         }
         if (UpgradeGate.rejection(command, supportedVersion) != null) {
             world.loop.fail(new AssertionError("pool version " + supportedVersion + " does not allow " + command));
@@ -204,6 +209,10 @@ public final class SimulatedPool {
 
     public SimulatedGroups groups() {
         return groups;
+    }
+
+    public PoolIntegrity integrity() {
+        return integrity;
     }
 
     public String region() {

@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.consensus;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
 import dev.tepui.storage.task.OperationalException;
@@ -173,7 +174,13 @@ final class LeaderTerm {
 
     private void sendSnapshot(SimulatedReplica to) {
         Path directory = self.groups.newDirectory();
-        long index = self.machine.exportTo(directory).index();
+        long index;
+        try {
+            index = self.machine.exportTo(directory).index();
+        } catch (DamageException damaged) {
+            process.loop().note("cannot export " + Replica.nameOf(self.group()) + ": " + damaged.getMessage());
+            return;
+        }
         Runnable arrival = () -> {
             if (to.follow(self.address, term)) {
                 to.importSnapshot(directory, index);

@@ -192,19 +192,14 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
         throw new UnsupportedOperationException("poison entries are not simulated");
     }
 
-    /** An entry that fails to apply fails the whole run, so no replica needs its log while it is stopped. */
     @Override
     public StoppedLog log(int group) {
-        return new EmptyLog();
+        ReplicaLog log = disk.get(group);
+        return log == null ? new LogBounds(0, 0) : new LogBounds(log.last, log.purged);
     }
 
-    private record EmptyLog() implements StoppedLog {
-
-        @Override
-        public long lastIndex() {
-            return 0;
-        }
-
+    /** Only damage can make an entry fail without failing the run, so no stopped replica needs its entries. */
+    private record LogBounds(long lastIndex, long snapshotIndex) implements StoppedLog {
         @Override
         public boolean reaches(long applied, StateMachine.Position position) {
             return false;

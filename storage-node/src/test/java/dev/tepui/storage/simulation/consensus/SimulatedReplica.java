@@ -4,6 +4,8 @@ import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.nio.file.Path;
@@ -40,6 +42,7 @@ final class SimulatedReplica implements Replica {
     private long committed;
     private long applied;
     private boolean isStopped;
+    private boolean isFailed;
 
     SimulatedReplica(SimulatedConsensus member, Consensus.GroupSpec spec, ReplicaLog log) {
         process = member.process;
@@ -151,7 +154,9 @@ final class SimulatedReplica implements Replica {
     void importSnapshot(Path directory, long index) {
         if (index > log.last) {
             if (machine.applied().index() < index) {
-                machine.importFrom(directory);
+                if (!tryChange(() -> machine.importFrom(directory))) {
+                    return;
+                }
                 process.loop().note("imported a snapshot of " + Replica.nameOf(group) + " at index " + index);
                 process.loop().reach(Situation.SNAPSHOT_IMPORTED);
             }
@@ -178,11 +183,27 @@ final class SimulatedReplica implements Replica {
                         index, history.at(index).term(), history.at(index).command()))
                 .filter(entry -> entry.command().length > 0)
                 .toList();
-        applied = committed;
         List<byte[]> replies = new ArrayList<>();
-        machine.applyAll(entries, (reply, offset) -> replies.add(reply));
+        if (!tryChange(() -> machine.applyAll(entries, (reply, offset) -> replies.add(reply)))) {
+            return;
+        }
+        applied = committed;
         if (leading != null) {
             leading.onApplied(entries, replies, applied);
+        }
+    }
+
+    /** Like the real engine, stops the replica if its state machine meets damage. */
+    private boolean tryChange(Runnable change) {
+        try {
+            change.run();
+            return true;
+        } catch (DamageException damaged) {
+            process.loop().note("the replica of " + Replica.nameOf(group) + " has failed: " + damaged.getMessage());
+            process.loop().reach(Situation.REPLICA_FAILED_AT_DAMAGE);
+            isFailed = true;
+            stop();
+            return false;
         }
     }
 
@@ -205,7 +226,7 @@ final class SimulatedReplica implements Replica {
         String role = leading != null ? "LEADER" : members.learners().contains(address) ? "LEARNER" : "FOLLOWER";
         return new Status(
                 group,
-                role,
+                isFailed ? Readiness.ROLE_ERROR : role,
                 leader,
                 term,
                 applied,

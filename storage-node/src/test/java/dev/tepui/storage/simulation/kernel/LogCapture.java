@@ -5,6 +5,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.task.Stages;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.helpers.FormattingTuple;
@@ -46,12 +49,16 @@ final class LogCapture extends TurboFilter {
             if (format.startsWith("job interrupted")) {
                 loop.reach(Situation.JOB_INTERRUPTED);
             }
-            if (level == Level.ERROR) {
-                loop.fail(new AssertionError(
-                        "a member has logged an error: " + event.getMessage(),
-                        thrown == null ? event.getThrowable() : thrown));
+            Throwable cause = thrown == null ? event.getThrowable() : thrown;
+            if (level == Level.ERROR && !isOfInjectedDamage(loop, format, cause)) {
+                loop.fail(new AssertionError("a member has logged an error: " + event.getMessage(), cause));
             }
         }
         return FilterReply.DENY;
+    }
+
+    private static boolean isOfInjectedDamage(EventLoop loop, String format, Throwable causeOrNull) {
+        return Stream.of(Situation.FILE_DAMAGED, Situation.DIVERGENCE_FOUND).anyMatch(loop.situations()::containsKey)
+                && (format.startsWith("found damaged data") || Stages.unwrap(causeOrNull) instanceof DamageException);
     }
 }

@@ -28,6 +28,8 @@ record Fault(int number, Kind kind, int atMillis, int millis, int target, boolea
         CLOCK_JUMP,
         FULL_VOLUME,
         LOST_VOLUME,
+        DAMAGED_READS,
+        DIVERGED_REPLICA,
         SLOW_OBJECT_STORE,
         FAILING_OBJECT_STORE,
         SLOW_SOURCE,

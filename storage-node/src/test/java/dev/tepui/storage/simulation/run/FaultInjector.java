@@ -1,14 +1,18 @@
 package dev.tepui.storage.simulation.run;
 
+import dev.tepui.storage.simulation.cluster.PoolIntegrity;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
+import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
+import dev.tepui.storage.simulation.workload.Tables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -26,18 +30,47 @@ final class FaultInjector {
     private static final List<Long> CLOCK_JUMPS_MILLIS =
             List.of(-86_400_000L, -90_000L, -2_000L, 2_000L, 90_000L, 172_800_000L, 4_000_000_000L);
 
+    /** Clients would rightly notice a diverged item until it is found, so no workload uses these tables and keys. */
+    private static final String UNREAD = "unread-";
+
+    private static final int UNREAD_ITEMS = 4;
+    private static final int VERIFICATION_PAUSE_MAX_MILLIS = 4_000;
+
     private final World world;
     private final EventLoop loop;
     private boolean isClockWrong;
+    private boolean isCorrupt;
 
     FaultInjector(World world) {
         this.world = world;
         loop = world.loop();
     }
 
-    /** Blocks until the plan's time has passed and all faults have ended. */
+    /** Creates the tables that the plan's faults need. */
+    void prepare(Plan plan) {
+        if (plan.faults().stream().noneMatch(fault -> fault.kind() == Fault.Kind.DIVERGED_REPLICA)) {
+            return;
+        }
+        for (SimulatedPool pool : world.pools()) {
+            String table = UNREAD + pool.region();
+            new Tables(world, pool).create(table);
+            for (int item = 0; item < UNREAD_ITEMS; item++) {
+                pool.client()
+                        .persistently(
+                                "PutItem", "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}}}", table, UNREAD + item)
+                        .expecting();
+            }
+        }
+    }
+
+    /** Blocks until the plan's time has passed and all faults have ended. The pools verify their data meanwhile. */
     void run(Plan plan) {
         List<CompletableFuture<Void>> running = new ArrayList<>();
+        for (int at = 0; at < plan.millis(); at += loop.random().nextInt(VERIFICATION_PAUSE_MAX_MILLIS)) {
+            loop.main()
+                    .schedule(
+                            () -> world.pools().forEach(pool -> pool.integrity().requestPass()), at);
+        }
         int elapsed = 0;
         for (Fault fault : plan.faults()) {
             loop.pause(fault.atMillis() - elapsed);
@@ -111,6 +144,8 @@ final class FaultInjector {
                 yield () -> member.fillVolume(false);
             }
             case LOST_VOLUME -> loseVolume(member);
+            case DAMAGED_READS -> corrupt(member, member.pool().integrity()::damage);
+            case DIVERGED_REPLICA -> corrupt(member, this::diverge);
             case SUSPENSION_OF_ALL -> {
                 loop.leap(Duration.ofSeconds(1 + fault.target() % SUSPENSION_MAX_SECONDS));
                 yield () -> {};
@@ -149,12 +184,37 @@ final class FaultInjector {
 
     /** Otherwise the pool would need a forced recovery. */
     private Runnable loseVolume(SimulatedMember member) {
-        if (!member.pool().groups().survivesLossOf(member.address())) {
+        if (isCorrupt || !member.pool().groups().survivesLossOf(member.address())) {
             return () -> {};
         }
         loop.reach(Situation.MEMBER_CRASHED);
         loop.reach(Situation.VOLUME_LOST);
         member.loseVolume();
         return member::start;
+    }
+
+    /** One member at a time has wrong or lost data. The pool must end this fault automatically. */
+    private Runnable corrupt(SimulatedMember member, Consumer<SimulatedMember> fault) {
+        if (isCorrupt || !member.pool().groups().survivesLossOf(member.address())) {
+            return () -> {};
+        }
+        isCorrupt = true;
+        fault.accept(member);
+        return () -> {
+            member.pool().integrity().awaitVerified();
+            isCorrupt = false;
+        };
+    }
+
+    private void diverge(SimulatedMember member) {
+        List<byte[]> keys = PoolIntegrity.itemKeys(member, UNREAD);
+        if (keys.isEmpty()) {
+            return;
+        }
+        if (loop.chance(0.5)) {
+            member.pool().integrity().alter(member, loop.pick(keys));
+        } else {
+            member.pool().integrity().lose(member, loop.pick(keys));
+        }
     }
 }

@@ -35,7 +35,7 @@ final class FinalChecks {
         this.pool = pool;
     }
 
-    /** Every member is ready, every group is in its place, and its replicas are identical. */
+    /** Every member is ready, every group is in its place, and its replicas are identical and verified. */
     void checkHealth() {
         pool.awaitReady();
         pool.awaitSettled();
@@ -44,6 +44,7 @@ final class FinalChecks {
                     "the replicas of group " + group + " to catch up",
                     () -> pool.groups().checkReplicas(group));
         }
+        pool.integrity().awaitVerified();
         for (SimulatedMember member : pool.members()) {
             member.admin("GET", "/live", "").expecting();
             member.admin("GET", "/metrics", "").expecting();

@@ -43,6 +43,7 @@ record Simulation(Plan plan, Throwable failure, Trace trace, Map<Situation, Inte
         Scenario scenario = new Scenario(world, plan.features(), plan.millis());
         FaultInjector faults = new FaultInjector(world);
         scenario.prepare();
+        faults.prepare(plan);
         runAndCheck(plan, world, scenario, faults);
         if (plan.features().contains(Feature.LEAP)) {
             loop.note("PHASE leap");
