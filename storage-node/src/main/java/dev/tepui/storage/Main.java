@@ -34,7 +34,8 @@ public final class Main {
                     Node.version());
             Node node = new Node(configuration);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
-            node.restartRequired().thenAccept(Main::abort);
+            // The shutdown needs the thread that has requested it.
+            node.restartRequired().thenAccept(reason -> new Thread(() -> abort(reason), "abort").start());
             node.start();
             node.serving().toCompletableFuture().get();
             LOG.info("started durationMillis={}", (System.nanoTime() - begin) / 1_000_000);
