@@ -126,6 +126,10 @@ final class LogInspection {
             for (byte[] name : RocksDB.listColumnFamilies(plain, directory.toString())) {
                 families.add(new ColumnFamilyDescriptor(name, familyOptions));
             }
+            if (families.isEmpty()) {
+                // The listing hides its failure, which opening then reports.
+                families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
+            }
             try (RocksDB database = RocksDB.openReadOnly(options, directory.toString(), families, handles)) {
                 Map<Integer, Long> lastIndexes = lastIndexes(database, handles);
                 handles.forEach(ColumnFamilyHandle::close);

@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamagedFiles;
 import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
@@ -87,6 +88,18 @@ class LogSalvageTest {
         assertThat(trySalvage(false)).isTrue();
 
         assertComplete();
+    }
+
+    @Test
+    void shouldLoseAllGroupsIfTheLogCannotBeOpened() throws IOException {
+        killAndDamage("CURRENT");
+        assertThatThrownBy(() -> new RaftConsensus(settings, Pool.IDENTITY)).isInstanceOf(DamageException.class);
+
+        assertThat(trySalvage(true)).isTrue();
+
+        try (RaftConsensus consensus = new RaftConsensus(settings, Pool.IDENTITY)) {
+            assertThat(consensus.lost(Set.of())).containsExactly(0, 1);
+        }
     }
 
     @Test
