@@ -24,10 +24,11 @@ record VerificationPass(long bytes, long scrubMillis, long totalMillis) {
     static VerificationPass run(StandalonePool pool, Duration patience) throws IOException {
         long start = System.currentTimeMillis();
         int members = pool.addresses().size();
-        IntStream.range(0, members).forEach(member -> pool.admin(member, "POST", "/v1/verify", ""));
         long bytes = 0;
         long scrubMillis = 0;
         while (System.currentTimeMillis() - start < patience.toMillis()) {
+            IntStream.range(0, members)
+                    .forEach(member -> pool.admin(member, "POST", "/v1/verify", "{\"sinceMillis\": " + start + "}"));
             LockSupport.parkNanos(POLL.toNanos());
             boolean isScrubbed = true;
             boolean isCompared = true;
@@ -36,8 +37,7 @@ record VerificationPass(long bytes, long scrubMillis, long totalMillis) {
                 bytes = Math.max(bytes, integrity.at("/scrub/bytesTotal").asLong());
                 isScrubbed &= integrity.at("/scrub/verifiedAtMillis").asLong() >= start;
                 for (JsonNode comparison : integrity.path("comparisons")) {
-                    isCompared &= comparison.path("verifiedAtMillis").asLong() > 0
-                            && !comparison.hasNonNull("startedAtMillis");
+                    isCompared &= comparison.path("verifiedAtMillis").asLong() >= start;
                 }
             }
             long elapsed = System.currentTimeMillis() - start;

@@ -128,7 +128,8 @@ public final class ReplicaComparisons implements Worker {
                 .toList();
     }
 
-    private ComparisonSchedule schedule() { // No pass could satisfy a request from before the clocks were set back.
+    private ComparisonSchedule schedule() {
+        // No pass could satisfy a request from before the clocks were set back.
         long requested = requestedMillis.get();
         return new ComparisonSchedule(intervalMillis, requested <= pool.clock().timestampMillis() ? requested : 0);
     }

@@ -59,6 +59,14 @@ public final class Scrubber implements Worker {
             return new Progress(sinceMillis, verifiedAtMillis, startedAtMillis, isRequested, file, done, total);
         }
 
+        /** After the clock has been set back, the recorded times would postpone every pass. */
+        Progress validAt(long nowMillis) {
+            long latest = Math.max(sinceMillis, Math.max(verifiedAtMillis, startedAtMillis));
+            return latest <= nowMillis + PERIOD_MILLIS
+                    ? this
+                    : new Progress(Math.min(sinceMillis, nowMillis), 0, nowMillis, isRequested, "", 0, 0);
+        }
+
         Progress finished() {
             return new Progress(sinceMillis, startedAtMillis, 0, false, "", 0, 0);
         }
@@ -137,8 +145,8 @@ public final class Scrubber implements Worker {
     }
 
     private void step() {
-        Progress before = progress();
         long now = machine.epochMillis();
+        Progress before = progress.updateAndGet(known -> known.validAt(now));
         Progress after = before.dueMillis(intervalMillis) > now
                 ? before
                 : before.startedAtMillis() == 0 ? before.begun(now, false) : verifyNext(before);

@@ -54,6 +54,14 @@ class ScrubberTest {
         assertThat((double) atTheEnd.dueMillis(WEEK_MILLIS) / WEEK_MILLIS).isBetween(0.74, 0.76);
     }
 
+    @Test
+    void shouldBeginAgainAfterTheClockHasBeenSetBack() {
+        Scrubber.Progress corrected = new Scrubber.Progress(1, WEEK_MILLIS, 0, false, "", 0, 0).validAt(5);
+
+        assertThat(corrected.verifiedAtMillis()).isZero();
+        assertThat(corrected.dueMillis(WEEK_MILLIS)).isEqualTo(5);
+    }
+
     private Scrubber start() {
         VerifiableFiles files = new VerifiableFiles() {
             @Override
