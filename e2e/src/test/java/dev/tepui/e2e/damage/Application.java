@@ -73,6 +73,12 @@ final class Application implements AutoCloseable {
                 AttributeValue.fromN(Integer.toString(counters[item])));
     }
 
+    void writeLedger(int items) {
+        ledger = Ledger.paced(List.of(client), LEDGER);
+        ledger.awaitMore(items);
+        ledger.close();
+    }
+
     void startLoad() {
         ledger = Ledger.paced(List.of(client), LEDGER);
         thread.scheduleWithFixedDelay(this::step, 0, STEP_MILLIS, TimeUnit.MILLISECONDS);

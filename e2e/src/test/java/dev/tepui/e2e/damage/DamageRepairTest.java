@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tepui.e2e.SystemTest;
+import dev.tepui.e2e.process.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -110,6 +111,27 @@ class DamageRepairTest {
 
         scrubAndHeal();
         assertThat(pool.log(0) + pool.log(1)).contains("copied the state of a replica");
+    }
+
+    @Test
+    void shouldRebuildAMemberFromTheIntactReplicaIfTheLeaderIsDamaged() throws IOException {
+        start(3);
+        // A leader adds a member without waiting for it if it lacks fewer than a thousand entries.
+        application.writeLedger(2_400);
+        pool.splitFirstGroup();
+        SupervisedPool.patiently("the first member leads group 0 and has purged its log")
+                .until(() -> pool.leads(0, 0)
+                        && pool.log(0).split("finished a purge of the Raft log group=0 status=ok").length > 2);
+        for (Path table : compactedTables(0)) {
+            FileFault.FLIPPED_BYTE.inject(table, 0.5);
+        }
+
+        pool.whileStopped(List.of(1), true, () -> DirectoryTree.delete(pool.volume(1)));
+
+        pool.awaitHealthy();
+
+        scrubAndHeal();
+        assertThat(pool.log(0)).contains("cannot export a Raft snapshot");
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.e2e.scenario.MemberMetrics;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -77,6 +78,12 @@ final class SupervisedPool implements AutoCloseable {
         InetSocketAddress address = addresses().get(member);
         return DynamoDbClients.withoutRetries(
                 URI.create("http://" + address.getHostString() + ":" + address.getPort()));
+    }
+
+    boolean leads(int member, int group) {
+        return MemberMetrics.groupsLedBy(
+                        URI.create("http://" + addresses().get(member).getHostString()))
+                .contains(Integer.toString(group));
     }
 
     long processId(int member) {

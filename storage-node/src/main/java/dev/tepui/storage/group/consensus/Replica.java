@@ -132,4 +132,9 @@ public interface Replica {
 
     /** Leader only: adds a voting member after it has caught up; completes when committed. No-op if present. */
     CompletionStage<Void> addMember(String address);
+
+    /** Steps down if a member is being added, which prevents a transfer of leadership. Returns whether it does. */
+    default boolean stepDownIfAdding() {
+        return false;
+    }
 }

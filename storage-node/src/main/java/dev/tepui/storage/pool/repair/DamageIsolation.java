@@ -90,7 +90,7 @@ final class DamageIsolation {
 
     /** The candidates take turns, because one may be too far behind. */
     private CompletableFuture<Void> transfer(Replica replica, List<Member> candidates) {
-        if (candidates.isEmpty()) {
+        if (candidates.isEmpty() || replica.stepDownIfAdding()) {
             return CompletableFuture.completedFuture(null);
         }
         Member next = candidates.get(Math.floorMod(rounds + replica.group(), candidates.size()));

@@ -3,11 +3,14 @@ package dev.tepui.storage.group.consensus.raft;
 import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.ReadOnlyService;
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
 import com.alipay.sofa.jraft.core.Replicator;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
@@ -16,6 +19,7 @@ import com.alipay.sofa.jraft.util.ThreadId;
 import com.alipay.sofa.jraft.util.Utils;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.Lock;
@@ -38,6 +42,8 @@ final class JRaftFields {
     private static final VarHandle HAS_SUCCEEDED = field(Replicator.class, "hasSucceeded", boolean.class);
     private static final VarHandle CONFIGURATION = field(NodeImpl.class, "conf", ConfigurationEntry.class);
     private static final VarHandle READ_LOCK = field(NodeImpl.class, "readLock", Lock.class);
+    private static final VarHandle WRITE_LOCK = field(NodeImpl.class, "writeLock", Lock.class);
+    private static final Method STEP_DOWN = method("stepDown", long.class, boolean.class, Status.class);
     private static final VarHandle LOG = field(NodeImpl.class, "logManager", LogManager.class);
     private static final VarHandle LOG_LOCK = field(LogManagerImpl.class, "writeLock", Lock.class);
     private static final VarHandle LOG_MEMORY = field(LogManagerImpl.class, "logsInMemory", SegmentList.class);
@@ -52,6 +58,16 @@ final class JRaftFields {
             return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of JRaft has no field " + name, e);
+        }
+    }
+
+    private static Method method(String name, Class<?>... parameters) {
+        try {
+            Method method = NodeImpl.class.getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("this version of JRaft has no method " + name, e);
         }
     }
 
@@ -104,6 +120,21 @@ final class JRaftFields {
     static Replicator replicator(NodeImpl leader, PeerId follower) {
         ThreadId replicator = ((ReplicatorGroup) REPLICATORS.get(leader)).getReplicator(follower);
         return replicator == null ? null : (Replicator) replicator.getData();
+    }
+
+    /** Ends a leadership and its membership change, and asks the most advanced voter to campaign. May block. */
+    static void stepDown(NodeImpl leader, String reason) {
+        Lock lock = (Lock) WRITE_LOCK.get(leader);
+        lock.lock();
+        try {
+            if (leader.getNodeState() == State.STATE_LEADER) {
+                STEP_DOWN.invoke(leader, GroupServices.of(leader).term(), true, new Status(RaftError.EPERM, reason));
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot step down", e);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns the replicators of all followers and learners; none if the replica does not lead. */

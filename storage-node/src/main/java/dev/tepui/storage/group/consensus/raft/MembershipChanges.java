@@ -94,6 +94,15 @@ final class MembershipChanges {
         });
     }
 
+    /** JRaft waits for as long as the new member responds, even if every Raft snapshot for it fails. */
+    boolean stepDownIfAdding() {
+        boolean isAdding = additions.values().stream().anyMatch(added -> !added.isDone());
+        if (isAdding) {
+            RaftThreads.execute(() -> JRaftFields.stepDown(node, "another leader must add the new member"));
+        }
+        return isAdding;
+    }
+
     private CompletionStage<Void> addOnce(PeerId peer, String address) {
         additions.values().removeIf(CompletableFuture::isDone);
         return additions.computeIfAbsent(peer, absent -> add(peer, address).toCompletableFuture());

@@ -335,6 +335,11 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     }
 
     @Override
+    public boolean stepDownIfAdding() {
+        return membership.stepDownIfAdding();
+    }
+
+    @Override
     public CompletionStage<Void> setLearners(List<String> addresses) {
         return membership.setLearners(addresses);
     }
