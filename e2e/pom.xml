@@ -287,6 +287,13 @@
           <version>${aws.sdk.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- The HTTP client behind apache5-client, in the same version. -->
+        <dependency>
+          <groupId>org.apache.httpcomponents.client5</groupId>
+          <artifactId>httpclient5</artifactId>
+          <version>5.6.4</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>com.amazonaws</groupId>
           <artifactId>dynamodb-streams-kinesis-adapter</artifactId>

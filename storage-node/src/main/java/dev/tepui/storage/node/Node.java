@@ -1,7 +1,5 @@
 package dev.tepui.storage.node;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.bulk.BulkPutAuthorizer;
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
