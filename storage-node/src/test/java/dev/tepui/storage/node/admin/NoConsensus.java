@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
@@ -43,6 +44,11 @@ final class NoConsensus implements Consensus {
     @Override
     public List<Replica> replicas() {
         return List.of();
+    }
+
+    @Override
+    public boolean canResume(int group, StateMachine state) {
+        return true;
     }
 
     @Override
