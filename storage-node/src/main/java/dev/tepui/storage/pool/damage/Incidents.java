@@ -153,6 +153,10 @@ public final class Incidents implements DamageReports {
         return file.tryWrite(out -> out.putList(kept, incident -> incident.put(out, root)));
     }
 
+    long millisInStage(Incident incident) {
+        return epochMillis.getAsLong() - incident.changedAtMillis();
+    }
+
     /** Whether files have needed several separate repairs recently. */
     public boolean isDiskFailing() {
         long since = epochMillis.getAsLong() - FAILING_DISK_MILLIS;

@@ -21,6 +21,9 @@ public record Quarantine(Incidents incidents) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
+    /** After a longer restart, the other copies may have been lost, so they are verified again. */
+    private static final long VERIFIED_MILLIS = 120_000;
+
     /**
      * Removes what the previous process has found unusable or replaceable. Call it before anything is opened.
      *
@@ -36,7 +39,10 @@ public record Quarantine(Incidents incidents) {
         } else if (!unusable.isEmpty() || !incidents.in(Stage.REPLACEABLE).isEmpty()) {
             copyKeys(keys, setAside(List.of(store)));
             DurableFiles.createDirectories(store);
-            incidents.advance(inStore, unusable.isEmpty() ? Stage.REBUILDING : Stage.SET_ASIDE);
+            boolean isVerified = unusable.isEmpty()
+                    && incidents.in(Stage.REPLACEABLE).stream()
+                            .allMatch(incident -> incidents.millisInStage(incident) < VERIFIED_MILLIS);
+            incidents.advance(inStore, isVerified ? Stage.REBUILDING : Stage.SET_ASIDE);
             if (incidents.in(Stage.SET_ASIDE).isEmpty()) {
                 delete();
             }
