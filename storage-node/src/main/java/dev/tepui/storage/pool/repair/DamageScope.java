@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -32,24 +33,28 @@ record DamageScope(SortedMap<Integer, Optional<Shard>> replicas, GroupLayout lay
 
     /** The replicas whose state a repair discards. */
     List<Integer> groups(Damage damage) {
-        return replicas.keySet().stream()
-                .filter(group ->
-                        damage.extent() == Extent.STORE || damage.isInStore() && mayHaveKeys(group, damage.range()))
-                .toList();
+        if (!damage.isInStore()) {
+            return List.of();
+        }
+        Predicate<Integer> isAffected = damage.extent() == Extent.STORE ? group -> true : mayHaveKeysIn(damage.range());
+        return replicas.keySet().stream().filter(isAffected).toList();
     }
 
-    private boolean mayHaveKeys(int group, Store.Range range) {
+    private Predicate<Integer> mayHaveKeysIn(Store.Range range) {
         if (range.family() == Family.ITEMS) {
-            return group != Replica.CATALOGUE
+            return group -> group != Replica.CATALOGUE
                     && replicas.get(group).map(owned -> hasItems(owned, range)).orElse(true);
         }
         // Before a split, a group copies records to the keys of its child.
-        return hasRecords(group, range)
+        List<Integer> children = IntStream.range(0, GroupLayout.GROUPS_MAX)
+                .filter(other -> !replicas.containsKey(other) && hasRecords(other, range))
+                .boxed()
+                .toList();
+        return group -> hasRecords(group, range)
                 || group != Replica.CATALOGUE
-                        && IntStream.range(0, GroupLayout.GROUPS_MAX)
-                                .filter(other -> !replicas.containsKey(other) && hasRecords(other, range))
-                                .anyMatch(other -> other >= layout.count()
-                                        || layout.ancestry(other).contains(group));
+                        && children.stream()
+                                .anyMatch(child -> child >= layout.count()
+                                        || layout.ancestry(child).contains(group));
     }
 
     private static boolean hasRecords(int group, Store.Range range) {

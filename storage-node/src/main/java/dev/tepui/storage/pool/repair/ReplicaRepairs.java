@@ -91,7 +91,7 @@ public final class ReplicaRepairs implements Worker, StateSources {
 
     private PeriodicTask task(String name, Supplier<CompletionStage<Void>> work) {
         return new PeriodicTask(name, IDLE_MILLIS, members.scheduler(), work)
-                .withDelay(() -> isIdle() ? IDLE_MILLIS : BUSY_MILLIS);
+                .withDelay(() -> isIdle() || !incidents.hasOtherCopies() ? IDLE_MILLIS : BUSY_MILLIS);
     }
 
     private boolean isIdle() {
