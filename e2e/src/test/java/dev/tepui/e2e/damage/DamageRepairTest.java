@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.DirectoryTree;
 import java.io.IOException;
@@ -80,6 +81,7 @@ class DamageRepairTest {
         application.assertUnharmed();
     }
 
+    @Slow
     @Test
     void shouldHealWhenTwoMembersAreDamagedInTheSameGroup() throws IOException {
         start(3);
@@ -113,6 +115,7 @@ class DamageRepairTest {
         assertThat(pool.log(0) + pool.log(1)).contains("copied the state of a replica");
     }
 
+    @Slow
     @Test
     void shouldRebuildAMemberFromTheIntactReplicaIfTheLeaderIsDamaged() throws IOException {
         start(3);
