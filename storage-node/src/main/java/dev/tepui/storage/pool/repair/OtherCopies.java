@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +27,15 @@ final class OtherCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OtherCopies.class);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
-    /** As for a Raft snapshot. */
-    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(30);
+    /** A lost message must not stall a repair, but a large group takes long. So each failure doubles the timeout. */
+    private static final long CHECK_MIN_SECONDS = 30;
+
+    private static final long CHECK_MAX_SECONDS = 1_800;
+
+    private final AtomicLong checkSeconds = new AtomicLong(CHECK_MIN_SECONDS);
+
+    /** This member's latest check of each group. A retry shares one that is in progress. */
+    private final Map<Integer, CompletableFuture<byte[]>> checks = new ConcurrentHashMap<>();
 
     private final ReplicaRepairs.Parts parts;
     private final Membership.Parts members;
@@ -45,14 +53,19 @@ final class OtherCopies implements AutoCloseable {
     void registerHandlers(MessageDispatcher messages, Supplier<MemberHealth> own) {
         messages.registerWithoutBody(
                 () -> CompletableFuture.completedFuture(own.get().encode()), MessageKind.REPLICA_HEALTH);
-        messages.register(
-                request -> CompletableFuture.supplyAsync(() -> check(request), reader), MessageKind.REPLICA_CHECK);
+        messages.register(this::checkOnce, MessageKind.REPLICA_CHECK);
     }
 
-    private byte[] check(byte[] request) {
-        long index = parts.groups()
-                .stored(new BinaryReader(request, 1).getInt())
-                .readAll(parts.budget().pacer(Work.SNAPSHOT));
+    private CompletionStage<byte[]> checkOnce(byte[] request) {
+        return checks.compute(
+                new BinaryReader(request, 1).getInt(),
+                (group, latest) -> latest == null || latest.isDone()
+                        ? CompletableFuture.supplyAsync(() -> check(group), reader)
+                        : latest);
+    }
+
+    private byte[] check(int group) {
+        long index = parts.groups().stored(group).readAll(parts.budget().pacer(Work.SNAPSHOT));
         return new BinaryWriter(Long.BYTES).putLong(index).toByteArray();
     }
 
@@ -106,13 +119,14 @@ final class OtherCopies implements AutoCloseable {
         return requiredIndex(group)
                 .thenCompose(required -> members.consensus()
                         .messenger()
-                        .send(member.address(), request, CHECK_TIMEOUT)
+                        .send(member.address(), request, Duration.ofSeconds(checkSeconds.get()))
                         .thenAccept(response -> {
                             if (new BinaryReader(response).getLong() >= required) {
                                 verified.put(group, member);
                             }
                         }))
                 .exceptionally(failure -> {
+                    checkSeconds.updateAndGet(seconds -> Math.min(2 * seconds, CHECK_MAX_SECONDS));
                     LOG.warn(
                             "cannot verify another replica group={} member={} reason={}",
                             group,
@@ -139,6 +153,7 @@ final class OtherCopies implements AutoCloseable {
     /** A later repair needs its own verification. */
     void forgetVerified() {
         verified.clear();
+        checkSeconds.set(CHECK_MIN_SECONDS);
     }
 
     @Override
