@@ -1,10 +1,10 @@
 package dev.tepui.storage.node.admin;
 
-import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.StateMachine;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
