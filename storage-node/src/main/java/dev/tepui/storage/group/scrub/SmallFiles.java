@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.scrub;
 
 import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
@@ -23,6 +24,9 @@ public final class SmallFiles {
         try {
             problem = Arrays.equals(Files.readAllBytes(file), content) ? null : "the content has changed";
         } catch (IOException unreadable) {
+            if (!DamageException.indicatesDamage(unreadable)) {
+                throw new StoreException("cannot read " + file + ": " + FailureText.of(unreadable), unreadable);
+            }
             problem = FailureText.of(unreadable);
         }
         if (problem != null) {

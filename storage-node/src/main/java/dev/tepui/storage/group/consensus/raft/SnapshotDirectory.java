@@ -10,6 +10,7 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.group.store.StoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -51,6 +52,9 @@ record SnapshotDirectory(Path root) {
             if (!latest.equals(latest())) {
                 // A purge has replaced it meanwhile.
                 return verify(finder);
+            }
+            if (!DamageException.indicatesDamage(e)) {
+                throw new StoreException("cannot read " + latest.get() + ": " + FailureText.of(e), e);
             }
             throw new DamageException(
                     new Damage(Damage.Extent.LOG, finder, latest.get()),

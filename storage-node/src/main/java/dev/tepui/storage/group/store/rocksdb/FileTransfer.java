@@ -140,6 +140,11 @@ final class FileTransfer {
                     RocksFiles.verifyTable(file, false);
                 }
             } catch (IOException | EncodingException | RocksDBException e) {
+                if (!(e instanceof RocksDBException table
+                        ? RocksFiles.isDamage(table)
+                        : DamageException.indicatesDamage(e))) {
+                    throw new StoreException("cannot read " + file + ": " + FailureText.of(e), e);
+                }
                 Damage damage = new Damage(Damage.Extent.FILE, Damage.Finder.SNAPSHOT, file);
                 reports.report(damage, FailureText.of(e));
                 throw new DamageException(damage, "the received file " + file + " is damaged: " + FailureText.of(e), e);
