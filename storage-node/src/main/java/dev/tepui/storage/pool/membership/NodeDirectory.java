@@ -91,8 +91,15 @@ public final class NodeDirectory implements AutoCloseable {
             reading = root.resolve("node");
             return read(pool, name);
         } catch (DataDirectoryException e) {
-            if (e.kind() != Kind.DAMAGED || !incidents.hasOtherCopies()) {
+            if (e.kind() != Kind.DAMAGED) {
                 throw e;
+            }
+            if (!incidents.hasOtherCopies()) {
+                throw new DataDirectoryException(
+                        Kind.DAMAGED,
+                        e.getMessage()
+                                + ". No other member has a copy, so restore the volume or the tables from a backup",
+                        e);
             }
             Damage damage = new Damage(Damage.Extent.DIRECTORY, Damage.Finder.STARTUP, reading);
             incidents.reportFailedStart(new DamageException(damage, e.getMessage(), e));
