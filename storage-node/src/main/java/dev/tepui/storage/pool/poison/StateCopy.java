@@ -12,6 +12,7 @@ import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.DurableFiles;
+import dev.tepui.storage.task.GrowingTimeout;
 import dev.tepui.storage.task.OperationalException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,8 +20,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -33,8 +34,8 @@ public final class StateCopy implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 1 << 20;
 
-    /** As for a Raft snapshot. A request may also wait for another member's export. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    /** Any request may wait for another member's export. */
+    private final GrowingTimeout timeout = new GrowingTimeout();
 
     private final StoppedReplicas replicas;
     private final Messenger messenger;
@@ -90,6 +91,7 @@ public final class StateCopy implements AutoCloseable {
                     download(source, name, child(directory, name));
                 }
                 importer.accept(directory);
+                timeout.reset();
             } finally {
                 DirectoryTrees.delete(directory);
                 send(source, request(MessageKind.STATE_RELEASE));
@@ -116,10 +118,15 @@ public final class StateCopy implements AutoCloseable {
     }
 
     private byte[] send(MemberList.Member source, BinaryWriter request) {
-        return messenger
-                .send(source.address(), request.toByteArray(), TIMEOUT)
-                .toCompletableFuture()
-                .join();
+        try {
+            return messenger
+                    .send(source.address(), request.toByteArray(), timeout.get())
+                    .toCompletableFuture()
+                    .join();
+        } catch (CompletionException e) {
+            timeout.recordFailure();
+            throw e;
+        }
     }
 
     private byte[] respond(byte[] message) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.repair;
 
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
@@ -8,6 +9,7 @@ import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.membership.Membership;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.GrowingTimeout;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -16,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +28,7 @@ final class OtherCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OtherCopies.class);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
-    /** A lost message must not stall a repair, but a large group takes long. So each failure doubles the timeout. */
-    private static final long CHECK_MIN_SECONDS = 30;
-
-    private static final long CHECK_MAX_SECONDS = 1_800;
-
-    private final AtomicLong checkSeconds = new AtomicLong(CHECK_MIN_SECONDS);
+    private final GrowingTimeout checkTimeout = new GrowingTimeout();
 
     /** This member's latest check of each group. A retry shares one that is in progress. */
     private final Map<Integer, CompletableFuture<byte[]>> checks = new ConcurrentHashMap<>();
@@ -119,14 +115,14 @@ final class OtherCopies implements AutoCloseable {
         return requiredIndex(group)
                 .thenCompose(required -> members.consensus()
                         .messenger()
-                        .send(member.address(), request, Duration.ofSeconds(checkSeconds.get()))
+                        .send(member.address(), request, checkTimeout.get())
                         .thenAccept(response -> {
                             if (new BinaryReader(response).getLong() >= required) {
                                 verified.put(group, member);
                             }
                         }))
                 .exceptionally(failure -> {
-                    checkSeconds.updateAndGet(seconds -> Math.min(2 * seconds, CHECK_MAX_SECONDS));
+                    checkTimeout.recordFailure();
                     LOG.warn(
                             "cannot verify another replica group={} member={} reason={}",
                             group,
@@ -139,10 +135,17 @@ final class OtherCopies implements AutoCloseable {
     /** An older copy lacks entries that this member has purged from its log, and that no other member may have. */
     CompletionStage<Long> requiredIndex(int group) {
         return CompletableFuture.supplyAsync(
-                () -> members.directory().node().replicas().contains(group)
-                        ? members.consensus().recovery().log(group).snapshotIndex()
-                        : 0,
+                () -> members.directory().node().replicas().contains(group) ? snapshotIndex(group) : 0,
                 members.blocking());
+    }
+
+    private long snapshotIndex(int group) {
+        try {
+            return members.consensus().recovery().log(group).snapshotIndex();
+        } catch (DamageException e) {
+            members.directory().incidents().report(e.damage(), e.getMessage());
+            throw e;
+        }
     }
 
     /** Whether a member has verified its replica, and still reports it as intact. */
@@ -153,7 +156,7 @@ final class OtherCopies implements AutoCloseable {
     /** A later repair needs its own verification. */
     void forgetVerified() {
         verified.clear();
-        checkSeconds.set(CHECK_MIN_SECONDS);
+        checkTimeout.reset();
     }
 
     @Override

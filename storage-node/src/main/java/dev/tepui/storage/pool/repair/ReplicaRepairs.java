@@ -232,7 +232,13 @@ public final class ReplicaRepairs implements Worker, StateSources {
     }
 
     private CompletionStage<Void> discardFound() {
-        List<Incident> found = incidents.in(Stage.FOUND);
+        // The log is repaired first, because it determines which entries another copy must have.
+        List<Incident> all = incidents.in(Stage.FOUND);
+        List<Incident> found = has(all, Extent.LOG)
+                ? all.stream()
+                        .filter(incident -> incident.damage().extent() == Extent.LOG)
+                        .toList()
+                : all;
         if (found.isEmpty() || !incidents.hasOtherCopies()) {
             return DONE;
         }
