@@ -109,6 +109,13 @@ class UpgradeRecoveryTest {
         pool.restart(2, present, options(present));
 
         assertThat(itemOn(2).get("n").n()).isEqualTo(Integer.toString(INCREMENTS));
+
+        // Different releases have applied the same entries.
+        for (int member = 0; member < 2; member++) {
+            pool.restart(member, present, options(present));
+            pool.awaitReady(member);
+        }
+        ReplicaVerification.assertEqualReplicas(pool);
     }
 
     private boolean isOutOfMemory(int member) {

@@ -99,6 +99,7 @@ class UpgradeTest {
 
             writes.stop();
             writes.assertNothingLost();
+            ReplicaVerification.assertEqualReplicas(pool);
         } finally {
             clients.forEach(DynamoDbClient::close);
             pool.close();
@@ -139,6 +140,7 @@ class UpgradeTest {
 
             assertThat(Stream.of("before", "during", "latest").map(table -> count(client, table)))
                     .containsExactly(1, 2, 2);
+            ReplicaVerification.assertEqualReplicas(pool);
         } finally {
             pool.close();
         }
