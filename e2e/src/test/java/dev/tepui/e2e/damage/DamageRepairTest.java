@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.InternalServerErrorException;
+import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
 /** Specific damage on real members, and what their repair may cost. */
 @SystemTest
@@ -165,6 +167,30 @@ class DamageRepairTest {
         assertThat(pool.damage(0).at("/0/state").asText()).isEqualTo("NoOtherCopy");
         assertThat(pool.damage(0).at("/0/tables").toString()).isEqualTo("[\"documents\"]");
         assertThat(pool.status(0).path("ready").asBoolean()).isTrue();
+    }
+
+    @Slow
+    @Test
+    void shouldNameEveryTableOfAWriteThatOneMemberCannotReplay() throws IOException {
+        start(1);
+        Path table = compactedTables(0).getFirst();
+        try (DynamoDbClient client = pool.clientOf(0)) {
+            for (int first = 0; first < Application.ITEMS; first += 20) {
+                List<WriteRequest> deletes = IntStream.range(first, first + 20)
+                        .mapToObj(item -> WriteRequest.builder()
+                                .deleteRequest(delete -> delete.key(Application.key(item)))
+                                .build())
+                        .toList();
+                client.batchWriteItem(batch -> batch.requestItems(
+                        Map.of(Application.DOCUMENTS, deletes, Application.LEDGER, deletes.subList(0, 5))));
+            }
+        }
+
+        pool.whileStopped(List.of(0), false, () -> FileFault.FLIPPED_BYTE.inject(table, 0.5));
+
+        SupervisedPool.patiently("the status names both tables")
+                .untilAsserted(() ->
+                        assertThat(pool.damage(0).at("/0/tables").toString()).isEqualTo("[\"documents\",\"ledger\"]"));
     }
 
     /** Waits for the first compaction of the items, whose files are half as large as flushed ones, in key order. */

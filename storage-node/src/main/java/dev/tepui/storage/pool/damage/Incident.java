@@ -9,12 +9,14 @@ import dev.tepui.storage.model.encoding.BinaryWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One damage and the progress of its repair.
  *
  * @param groups the affected groups; empty while they are unknown
  * @param tables the names of the affected tables, as far as they are known
+ * @param incompleteTables the numbers of the tables and indexes that have lost a write because of the damage
  * @param changedAtMillis when it reached its stage
  */
 public record Incident(
@@ -23,7 +25,8 @@ public record Incident(
         Stage stage,
         long changedAtMillis,
         List<Integer> groups,
-        List<String> tables) {
+        List<String> tables,
+        List<Integer> incompleteTables) {
 
     private static final CodeTable<Damage.Extent> EXTENTS =
             CodeTable.of(Damage.Extent.class, extent -> switch (extent) {
@@ -76,15 +79,24 @@ public record Incident(
     }
 
     Incident in(Stage next, long nowMillis) {
-        return new Incident(damage, foundAtMillis, next, nowMillis, groups, tables);
+        return new Incident(damage, foundAtMillis, next, nowMillis, groups, tables, incompleteTables);
     }
 
     public Incident withExtent(Damage.Extent extent) {
-        return new Incident(damage.withExtent(extent), foundAtMillis, stage, changedAtMillis, groups, tables);
+        return new Incident(
+                damage.withExtent(extent), foundAtMillis, stage, changedAtMillis, groups, tables, incompleteTables);
     }
 
     public Incident affecting(List<Integer> affectedGroups, List<String> affectedTables) {
-        return new Incident(damage, foundAtMillis, stage, changedAtMillis, affectedGroups, affectedTables);
+        return new Incident(
+                damage, foundAtMillis, stage, changedAtMillis, affectedGroups, affectedTables, incompleteTables);
+    }
+
+    public Incident withIncompleteTables(List<Integer> more) {
+        List<Integer> all = Stream.concat(incompleteTables.stream(), more.stream())
+                .distinct()
+                .toList();
+        return new Incident(damage, foundAtMillis, stage, changedAtMillis, groups, tables, all);
     }
 
     void put(BinaryWriter out, Path root) {
@@ -93,7 +105,7 @@ public record Incident(
         put(out, damage.range());
         put(out, damage.unreadable());
         out.putLong(foundAtMillis).putCode(Stage.CODES, stage).putLong(changedAtMillis);
-        out.putList(groups, out::putInt).putStrings(tables);
+        out.putList(groups, out::putInt).putStrings(tables).putList(incompleteTables, out::putInt);
     }
 
     /** The damaged file relative to the data directory; null if there is none. */
@@ -125,7 +137,8 @@ public record Incident(
                 in.getCode(Stage.CODES),
                 in.getLong(),
                 in.getList(BinaryReader::getInt),
-                in.getList(BinaryReader::getString));
+                in.getList(BinaryReader::getString),
+                in.getList(BinaryReader::getInt));
     }
 
     private static Store.Range getRange(BinaryReader in) {

@@ -98,8 +98,8 @@ public final class Incidents implements DamageReports {
                 damage.finder().label(),
                 reason);
         long now = epochMillis.getAsLong();
-        Incident found =
-                new Incident(damage, now, isRewritten ? Stage.REBUILDING : Stage.FOUND, now, List.of(), List.of());
+        Incident found = new Incident(
+                damage, now, isRewritten ? Stage.REBUILDING : Stage.FOUND, now, List.of(), List.of(), List.of());
         trySave(Stream.concat(all.stream(), Stream.of(inStore < PRESENT_MAX ? found : found.withExtent(Extent.STORE)))
                 .toList());
     }

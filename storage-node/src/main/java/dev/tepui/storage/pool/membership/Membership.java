@@ -97,7 +97,7 @@ public final class Membership {
         MembershipClient calls = new MembershipClient(parts);
         this.responses = new MembershipResponder(parts);
         this.bootstrap = new PoolBootstrap(parts, calls, this::onBlockingThread, () -> closed, this::startReplicas);
-        this.replicas = new ReplicaLifecycle(parts, calls);
+        this.replicas = new ReplicaLifecycle(parts, calls, sources);
         this.reconciler = new ReplicaReconciler(parts, calls, replicas, sources, () -> closed);
         this.reconciliation = new PeriodicTask(
                         "replica-reconciliation", FOLLOW_MILLIS, parts.scheduler(), this::reconcileOnBlockingThread)

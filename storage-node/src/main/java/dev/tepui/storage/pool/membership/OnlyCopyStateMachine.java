@@ -19,11 +19,14 @@ final class OnlyCopyStateMachine extends ForwardingStateMachine {
 
     private final int group;
     private final BooleanSupplier isOnlyCopy;
+    private final StateSources repairs;
+    private volatile long ledTerm;
 
-    OnlyCopyStateMachine(int group, StateMachine state, BooleanSupplier isOnlyCopy) {
+    OnlyCopyStateMachine(int group, StateMachine state, BooleanSupplier isOnlyCopy, StateSources repairs) {
         super(state);
         this.group = group;
         this.isOnlyCopy = isOnlyCopy;
+        this.repairs = repairs;
     }
 
     @Override
@@ -42,7 +45,16 @@ final class OnlyCopyStateMachine extends ForwardingStateMachine {
                     group,
                     entries.getFirst().index(),
                     e.damage().file());
+            if (entries.getFirst().term() != ledTerm) {
+                repairs.reportLostWrite(e.damage(), entries.getFirst().command());
+            }
             return List.of(NO_REPLY);
         }
+    }
+
+    @Override
+    public void lead(long term) {
+        ledTerm = term;
+        super.lead(term);
     }
 }

@@ -30,12 +30,14 @@ final class ReplicaLifecycle {
 
     private final Membership.Parts parts;
     private final MembershipClient calls;
+    private final StateSources sources;
     private final SplitBootstrapper bootstraps;
 
     /** The groups whose replicas have their logs and votes, but cannot run because their state is lost. */
     private final Set<Integer> stateless = new ConcurrentSkipListSet<>();
 
-    ReplicaLifecycle(Membership.Parts parts, MembershipClient calls) {
+    ReplicaLifecycle(Membership.Parts parts, MembershipClient calls, StateSources sources) {
+        this.sources = sources;
         this.parts = parts;
         this.calls = calls;
         this.bootstraps = new SplitBootstrapper(parts, this::resume);
@@ -148,7 +150,7 @@ final class ReplicaLifecycle {
             }
             BooleanSupplier isOnlyCopy = () ->
                     group != Replica.CATALOGUE && calls.otherHolders(group).isEmpty();
-            opened.map(state -> new OnlyCopyStateMachine(group, state, isOnlyCopy))
+            opened.map(state -> new OnlyCopyStateMachine(group, state, isOnlyCopy, sources))
                     .ifPresent(state -> parts.consensus().start(new GroupSpec(group, voters, learners, state)));
         } catch (RuntimeException failure) {
             parts.replicas().close(group);

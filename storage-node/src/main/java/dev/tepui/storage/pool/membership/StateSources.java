@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.store.Damage;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -16,4 +17,7 @@ public interface StateSources {
      * @param importer is called with the directory of the export, and may block
      */
     CompletionStage<Void> copyState(int group, Consumer<Path> importer);
+
+    /** Reports that an only copy cannot replay a log entry, which may have been acknowledged. May block on the disk. */
+    void reportLostWrite(Damage cause, byte[] request);
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record CommandSummary(String operation, List<Integer> tableNumbers, List<String> tableNames) {
 
-    static CommandSummary of(byte[] request) {
+    public static CommandSummary of(byte[] request) {
         Command command;
         try {
             command = CommandCodec.decodeRequest(request).command();

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.damage.Incident;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -71,27 +72,30 @@ record DamageScope(SortedMap<Integer, Optional<Shard>> replicas, GroupLayout lay
                         StoreLayout.itemsFrom(table, owned.lastHash() + 1)));
     }
 
-    /** The names of the tables whose items or index entries are unreadable. Other damage may affect any table. */
-    static List<String> tables(Damage damage, Catalogue catalogue) {
-        Store.Range range = damage.unreadable();
-        if (range == null || range.family() != Family.ITEMS) {
-            return List.of();
-        }
+    /**
+     * The names of the tables whose items or index entries are unreadable or incomplete. Other damage may affect any
+     * table.
+     */
+    static List<String> tables(Incident incident, Catalogue catalogue) {
         return catalogue.allTables().stream()
-                .filter(table -> hasNumbers(
-                                range,
+                .filter(table -> affects(
+                                incident,
                                 table.number(),
                                 1 + table.definition().localIndexes().size())
                         || table.consumers().indexes().all().stream()
-                                .anyMatch(index -> hasNumbers(range, index.number(), 1)))
+                                .anyMatch(index -> affects(incident, index.number(), 1)))
                 .map(Table::name)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    private static boolean hasNumbers(Store.Range range, int first, int count) {
-        return overlaps(range, StoreLayout.itemsFrom(first, 0), StoreLayout.itemsFrom(first + count, 0));
+    private static boolean affects(Incident incident, int first, int count) {
+        Store.Range range = incident.damage().unreadable();
+        return incident.incompleteTables().contains(first)
+                || range != null
+                        && range.family() == Family.ITEMS
+                        && overlaps(range, StoreLayout.itemsFrom(first, 0), StoreLayout.itemsFrom(first + count, 0));
     }
 
     private static boolean overlaps(Store.Range range, byte[] from, byte[] to) {

@@ -1,10 +1,12 @@
 package dev.tepui.storage.pool.repair;
 
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Damage.Extent;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incident.Stage;
@@ -15,6 +17,7 @@ import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.StateSources;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.poison.CommandSummary;
 import dev.tepui.storage.pool.poison.StateCopy;
 import dev.tepui.storage.task.Worker;
 import java.nio.file.Path;
@@ -181,6 +184,19 @@ public final class ReplicaRepairs implements Worker, StateSources {
         });
     }
 
+    @Override
+    public void reportLostWrite(Damage cause, byte[] request) {
+        List<Integer> named = CommandSummary.of(request).tableNumbers();
+        // The decision of a transaction names no table.
+        List<Integer> tables = named.isEmpty()
+                ? parts.groups().catalogue().allTables().stream()
+                        .map(Table::number)
+                        .toList()
+                : named;
+        incidents.change(
+                incident -> incident.damage().isSameAs(cause), incident -> incident.withIncompleteTables(tables));
+    }
+
     private CompletionStage<Void> repair() {
         if (parts.store().needsRestart()) {
             restartRequired.complete("the store must be reopened because of a damaged file");
@@ -199,7 +215,7 @@ public final class ReplicaRepairs implements Worker, StateSources {
                 Incident::isPresent,
                 incident -> incident.affecting(
                         scope.groups(incident.damage()),
-                        DamageScope.tables(incident.damage(), parts.groups().catalogue())));
+                        DamageScope.tables(incident, parts.groups().catalogue())));
         List<Incident> rebuilding = incidents.in(Stage.REBUILDING);
         if (!rebuilding.isEmpty() && parts.isWhole().getAsBoolean()) {
             incidents.advance(rebuilding::contains, Stage.REPAIRED);

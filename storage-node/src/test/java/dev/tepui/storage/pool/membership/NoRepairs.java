@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.store.Damage;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -14,5 +15,10 @@ public final class NoRepairs implements StateSources {
     @Override
     public CompletionStage<Void> copyState(int group, Consumer<Path> importer) {
         throw new AssertionError("group " + group + " has lost its state");
+    }
+
+    @Override
+    public void reportLostWrite(Damage cause, byte[] request) {
+        throw new AssertionError(cause);
     }
 }
