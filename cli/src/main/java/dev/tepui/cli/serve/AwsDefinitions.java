@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.ConstructNode;
-import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Converts the table definitions of AWS's own tools to the members of a CreateTable request. Pure. */
 final class AwsDefinitions {
@@ -62,16 +59,6 @@ final class AwsDefinitions {
 
     private AwsDefinitions() {}
 
-    /** Reads the short form of an intrinsic function, such as {@code !Sub}, as its long form without arguments. */
-    static Map<Tag, ConstructNode> intrinsicFunctions() {
-        return Stream.of(("Ref Condition And Base64 Cidr Equals FindInMap ForEach GetAZs GetAtt If ImportValue Join"
-                                + " Length Not Or Select Split Sub ToJsonString Transform")
-                        .split(" "))
-                .collect(Collectors.toMap(
-                        name -> new Tag("!" + name),
-                        name -> node -> Map.of(name.equals("Ref") ? name : "Fn::" + name, "")));
-    }
-
     /** Converts the input of {@code create-table}, or the table in the output of {@code describe-table}. */
     static ObjectNode ofApi(ObjectNode table) {
         ObjectNode request = table.deepCopy();
@@ -95,15 +82,22 @@ final class AwsDefinitions {
      *
      * @param notices receives a message for each computed property that is ignored
      */
-    static ObjectNode ofTemplate(String source, String logicalId, JsonNode resource, Consumer<String> notices) {
+    static ObjectNode ofTemplate(
+            String source, String logicalId, JsonNode resource, TemplateDefaults defaults, Consumer<String> notices) {
         ObjectNode properties = resource.get("Properties") instanceof ObjectNode given
                 ? given.deepCopy()
                 : JsonNodeFactory.instance.objectNode();
+        requireResolved(source, "Properties", properties);
+        requireResolved(source, "TableName", properties.path("TableName"));
         if (functionIn(properties.path("TableName")).isPresent()) {
             notices.accept(source + ": TableName is computed, so the table is named " + logicalId + ".");
             properties.remove("TableName");
         }
         properties.putIfAbsent("TableName", properties.textNode(logicalId));
+        Stream.concat(NEEDED.stream(), Stream.of("PrimaryKey"))
+                .filter(properties::has)
+                .forEach(name -> properties.set(name, defaults.evaluate(properties.get(name))));
+        properties.removeNulls();
         String type = resource.path("Type").asText();
         if (type.equals(SIMPLE_TABLE)) {
             expandSimpleTable(source, properties);
@@ -146,12 +140,18 @@ final class AwsDefinitions {
         }
     }
 
+    /** Rejects a value that is a variable of the Serverless Framework. */
+    static void requireResolved(String source, String name, JsonNode value) {
+        if (value.has(ServerlessVariables.UNRESOLVED)) {
+            requireLiteral(source, name, value);
+        }
+    }
+
     private static void requireLiteral(String source, String name, JsonNode value) {
         functionIn(value).ifPresent(function -> {
             throw new RejectedException(
                     source,
-                    name + " uses the intrinsic function " + function + ", which the server cannot evaluate. Replace it"
-                            + " with a value");
+                    name + " uses " + function + ", which the server cannot evaluate. Replace it" + " with a value");
         });
     }
 
@@ -159,6 +159,9 @@ final class AwsDefinitions {
         return value.propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(name -> name.equals("Ref") || name.startsWith("Fn::"))
+                .map(name -> name.equals(ServerlessVariables.UNRESOLVED)
+                        ? "the variable " + value.get(name).asText()
+                        : "the intrinsic function " + name)
                 .findFirst()
                 .or(() -> value.valueStream()
                         .flatMap(element -> functionIn(element).stream())

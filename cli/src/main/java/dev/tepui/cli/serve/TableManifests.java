@@ -1,5 +1,6 @@
 package dev.tepui.cli.serve;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.SseSpecification;
@@ -9,14 +10,17 @@ import dev.tepui.storage.node.standalone.DeclaredTable;
 import dev.tepui.storage.node.standalone.DeclaredTable.RejectedException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -69,8 +73,11 @@ final class TableManifests {
         if (!Files.isDirectory(path)) {
             return List.of(path);
         }
-        try (Stream<Path> entries = Files.list(path)) {
-            return entries.filter(file -> file.getFileName().toString().matches(".*\\.(yaml|yml|json)"))
+        // The CDK marks its output with this file, and writes each stage to a subdirectory.
+        boolean isOfCdk = Files.isRegularFile(path.resolve("cdk.out"));
+        String names = isOfCdk ? "(assembly-[^/]*/)?[^/]*\\.template\\.json" : ".*\\.(yaml|yml|json)";
+        try (Stream<Path> entries = Files.walk(path, isOfCdk ? 2 : 1, FileVisitOption.FOLLOW_LINKS)) {
+            return entries.filter(file -> path.relativize(file).toString().matches(names))
                     .filter(Files::isRegularFile)
                     .sorted()
                     .toList();
@@ -81,10 +88,9 @@ final class TableManifests {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(file.toString())
                 .setSchema(new CoreSchema())
-                .setTagConstructors(AwsDefinitions.intrinsicFunctions())
                 .build();
         try (InputStream in = Files.newInputStream(file)) {
-            for (Object document : new Load(settings).loadAllFromInputStream(in)) {
+            for (Object document : new Load(settings, new ShortFormConstructor(settings)).loadAllFromInputStream(in)) {
                 if (document != null) {
                     readDocument(file, document);
                 }
@@ -98,7 +104,25 @@ final class TableManifests {
         if (!(document instanceof Map<?, ?> members) || members.containsKey("kind")) {
             readResource(file, document);
         } else if (members.get("Resources") instanceof Map<?, ?> resources) {
-            resources.forEach((id, resource) -> readTemplateResource(file + ": " + id, String.valueOf(id), resource));
+            TemplateDefaults defaults = new TemplateDefaults(sections(file, members));
+            resources.forEach((id, resource) -> {
+                if (resource instanceof Map<?, ?> fields
+                        && fields.get("Type") instanceof String type
+                        && AwsDefinitions.TYPES.contains(type)) {
+                    readTemplateTable(
+                            file, String.valueOf(id), parser.checkedJson(file + ": " + id, resource), defaults);
+                }
+            });
+        } else if (members.containsKey("service")) {
+            readServerless(file, sections(file, members));
+        } else if (members.get("DataModel") instanceof List<?> model) {
+            for (JsonNode table : parser.checkedJson(file.toString(), model)) {
+                String source = file + ": " + table.path("TableName").asText();
+                declare(
+                        source,
+                        parser.parseRequest(source, WorkbenchModel.request(table)),
+                        WorkbenchModel.items(table));
+            }
         } else {
             Object table = Stream.of(members.get("Table"), members.get("TableDescription"), members)
                     .filter(Map.class::isInstance)
@@ -107,22 +131,42 @@ final class TableManifests {
             if (!((Map<?, ?>) table).containsKey("TableName")) {
                 throw new RejectedException(
                         file.toString(),
-                        "a document is not a table definition: it has no kind, TableName or Resources");
+                        "a document is not a table definition: it has no kind, TableName, Resources, service or"
+                                + " DataModel");
             }
             String source = file.toString();
-            declare(source, parser.parseRequest(source, AwsDefinitions.ofApi((ObjectNode)
-                    parser.checkedJson(source, table))));
+            declare(
+                    source,
+                    parser.parseRequest(source, AwsDefinitions.ofApi((ObjectNode) parser.checkedJson(source, table))),
+                    List.of());
         }
     }
 
-    private void readTemplateResource(String source, String logicalId, Object resource) {
-        if (resource instanceof Map<?, ?> members
-                && members.get("Type") instanceof String type
-                && AwsDefinitions.TYPES.contains(type)) {
-            ObjectNode request =
-                    AwsDefinitions.ofTemplate(source, logicalId, parser.checkedJson(source, resource), notices);
-            declare(source, parser.parseRequest(source, request));
+    /** Converts only the top-level members that a table refers to. */
+    private Function<String, JsonNode> sections(Path file, Map<?, ?> document) {
+        Map<String, JsonNode> converted = new HashMap<>();
+        return name ->
+                converted.computeIfAbsent(name, absent -> parser.checkedJson(file + ": " + name, document.get(name)));
+    }
+
+    private void readServerless(Path file, Function<String, JsonNode> sections) {
+        JsonNode resources = new ServerlessVariables(sections).resolve(sections.apply("resources"));
+        for (JsonNode template : resources.isArray() ? resources : List.of(resources)) {
+            AwsDefinitions.requireResolved(file.toString(), "resources", template);
+            AwsDefinitions.requireResolved(file.toString(), "Resources", template.path("Resources"));
+            template.path("Resources").forEachEntry((id, resource) -> {
+                AwsDefinitions.requireResolved(file.toString(), id, resource);
+                if (AwsDefinitions.TYPES.contains(resource.path("Type").asText())) {
+                    readTemplateTable(file, id, resource, new TemplateDefaults(template::path));
+                }
+            });
         }
+    }
+
+    private void readTemplateTable(Path file, String logicalId, JsonNode resource, TemplateDefaults defaults) {
+        String source = file + ": " + logicalId;
+        ObjectNode request = AwsDefinitions.ofTemplate(source, logicalId, resource, defaults, notices);
+        declare(source, parser.parseRequest(source, request), List.of());
     }
 
     private void readResource(Path file, Object document) {
@@ -158,13 +202,13 @@ final class TableManifests {
                 throw new RejectedException(source, "unknown field " + (field instanceof String name ? name : "name"));
             }
         }
-        declare(source, parser.parse(source, resource.get("spec")));
+        declare(source, parser.parse(source, resource.get("spec")), List.of());
     }
 
-    private void declare(String source, TableSpec spec) {
+    private void declare(String source, TableSpec spec, List<String> items) {
         DeclaredTable other = tables.put(
                 spec.getTableName(),
-                new DeclaredTable(source, declaration(source, spec), kmsKey(spec.getSseSpecification())));
+                new DeclaredTable(source, declaration(source, spec), kmsKey(spec.getSseSpecification()), items));
         if (other != null) {
             throw new RejectedException(
                     source, "the table " + spec.getTableName() + " is already declared in " + other.source());

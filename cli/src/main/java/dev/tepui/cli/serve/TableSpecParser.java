@@ -30,7 +30,8 @@ final class TableSpecParser {
     /** Far more than any valid spec has. YAML aliases can make a small file cyclic or expand it exponentially. */
     private static final int VALUES_MAX = 100_000;
 
-    private static final int DEPTH_MAX = 20;
+    /** Enough for a sample item with 32 levels. */
+    private static final int DEPTH_MAX = 80;
 
     private final ObjectMapper json = JsonMapper.builder()
             .annotationIntrospector(new StrictAnnotations())

@@ -71,6 +71,23 @@ class ServeTest {
     }
 
     @Test
+    void shouldCreateTheTablesOfAWorkbenchModelWithTheirItems() throws Exception {
+        try (RunningServer own =
+                        new RunningServer(directory, "--port", "0", "--apply", "src/test/resources/workbench.json");
+                DynamoDbClient client = own.client()) {
+            assertThat(items(client, "Orders")).hasSize(2).contains(ITEM);
+            client.deleteItem(item -> item.tableName("Orders").key(ITEM));
+
+            own.reset();
+
+            assertThat(client.scan(scan -> scan.tableName("Orders").indexName("byId"))
+                            .items())
+                    .hasSize(2)
+                    .contains(ITEM);
+        }
+    }
+
+    @Test
     void shouldCompleteTableChangesBeforeResponding() {
         db.createTable(table -> table.tableName("Other")
                 .keySchema(KEY)

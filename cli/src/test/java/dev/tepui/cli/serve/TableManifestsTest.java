@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TableManifestsTest {
     private static final String TABLE = """
@@ -49,6 +50,40 @@ class TableManifestsTest {
                 Properties:
                   PrimaryKey: {Name: number, Type: Number}
                   Tags: {team: shop}
+            """;
+
+    private static final String DEFAULTS = """
+            Parameters:
+              Units: {Type: Number, Default: 7}
+              Stage: {Type: String, Default: dev}
+              Stored: {Type: "AWS::SSM::Parameter::Value<String>", Default: "7"}
+            Mappings: {Sizes: {dev: {Read: 7}}}
+            Conditions:
+              Big: !Equals [!Ref Stage, prod]
+              Small: !And [!Not [!Condition Big], !Or [!Condition Big, !Equals [7, !Ref Units]]]
+              Cycle: !Not [!Condition Cycle]
+            """;
+
+    private static final String SERVERLESS = """
+            service: shop
+            provider: {name: aws}
+            params: {default: {suffix: dev}}
+            custom:
+              names: {dev: shop-dev}
+              units: {ReadCapacityUnits: 7, WriteCapacityUnits: "${env:UNITS, 8}"}
+              cycle: ${self:custom.cycle}${self:custom.cycle}
+              external: ${file(./names.yml)}
+            resources:
+              Resources:
+                Queue: {Type: "AWS::SQS::Queue", Properties: {QueueName: "${ssm:queue}"}}
+                Orders:
+                  Type: AWS::DynamoDB::Table
+                  Properties:
+                    TableName: NAME
+                    AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+                    KeySchema: [{AttributeName: id, KeyType: HASH}]
+                    ProvisionedThroughput: ${self:custom.units}
+                    Tags: [{Key: owner, Value: "${env:USER}"}]
             """;
 
     @TempDir
@@ -123,6 +158,77 @@ class TableManifestsTest {
     void shouldNameTheFunctionThatComputesANeededValue(String value, String function) {
         assertThatThrownBy(() -> read(TEMPLATE.replace("\"5\"", value)))
                 .hasMessageContaining("Orders: ProvisionedThroughput uses the intrinsic function " + function);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{Ref: Units}",
+                "!Ref Units",
+                "!If [Big, !GetAtt A.B, 7]",
+                "!If [Small, !Ref Units, 50]",
+                "!FindInMap [Sizes, !Ref Stage, Read]",
+                "!Sub '${Units}'",
+                "!Join ['', [0, !Ref Units]]"
+            })
+    void shouldUseTheDefaultsOfParameters(String value) throws IOException {
+        assertThat(read(DEFAULTS + TEMPLATE.replace("\"5\"", value)).getFirst().json())
+                .contains("\"ReadCapacityUnits\":7", "\"TableName\":\"Orders\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"!Ref Stored", "!If [Cycle, 1, 2]", "!Sub '${AWS::AccountId}'"})
+    void shouldNotGuessWhatTheDefaultsDoNotDetermine(String value) {
+        assertThatThrownBy(() -> read(DEFAULTS + TEMPLATE.replace("\"5\"", value)))
+                .hasMessageContaining("uses the intrinsic function");
+    }
+
+    @Test
+    void shouldOmitAPropertyWithoutAValue() throws IOException {
+        String template = TEMPLATE.replace("{StreamViewType: NEW_IMAGE}", "!If [Big, {}, !Ref 'AWS::NoValue']");
+
+        assertThat(read(DEFAULTS + template).getFirst().json()).doesNotContain("\"StreamEnabled\":true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "${self:service}-${opt:stage, 'dev'}",
+                "shop-${opt:stage, self:provider.stage}",
+                "shop-${env:STAGE, ${sls:stage}}",
+                "${self:custom.names.${sls:stage}}",
+                "shop-${param:suffix}"
+            })
+    void shouldResolveTheVariablesOfTheServerlessFramework(String name) throws IOException {
+        assertThat(read(SERVERLESS.replace("NAME", name)).getFirst().json())
+                .contains("\"TableName\":\"shop-dev\"", "\"ReadCapacityUnits\":7", "\"WriteCapacityUnits\":8");
+        assertThat(notices).singleElement().asString().contains("Tags: ignored", "${env:USER}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop-${opt:stage}, ${opt:stage}",
+        "${self:custom.cycle}, ${self:custom.cycle}",
+        "${self:custom.external.orders}, ${file(./names.yml)}"
+    })
+    void shouldNameAVariableThatTheFileCannotResolve(String name, String variable) {
+        assertThatThrownBy(() -> read(SERVERLESS.replace("NAME", name)))
+                .hasMessageContaining("Orders: TableName uses the variable " + variable);
+    }
+
+    @Test
+    void shouldReadOnlyTheTemplatesInTheOutputOfTheCdk() throws IOException {
+        for (String name : List.of("cdk.out", "manifest.json", "tree.json", "Shop.assets.json")) {
+            Files.writeString(directory.resolve(name), "{\"version\": \"36.0.0\"}");
+        }
+        for (String folder : List.of("", "assembly-Test", "asset.1f")) {
+            Files.writeString(
+                    Files.createDirectories(directory.resolve(folder)).resolve("Shop.template.json"),
+                    "{\"Resources\": {\"Orders" + folder.length()
+                            + "\": {\"Type\": \"AWS::Serverless::SimpleTable\"}}}");
+        }
+
+        assertThat(new TableManifests(notices::add).read(List.of(directory))).hasSize(2);
     }
 
     @Test

@@ -50,6 +50,10 @@ public final class ApiServer extends ClientServer {
         return parts.budget().rejected();
     }
 
+    public Dispatcher dispatcher() {
+        return parts.dispatcher();
+    }
+
     /** Adds a route. Call before the server starts. */
     public void addRoute(String path, Route route) {
         routes.put(path, route);

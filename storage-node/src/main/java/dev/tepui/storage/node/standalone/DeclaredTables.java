@@ -1,11 +1,18 @@
 package dev.tepui.storage.node.standalone;
 
+import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.api.request.Dispatcher;
+import dev.tepui.storage.api.request.RequestBudget;
+import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.node.admin.TableDeclaration;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,10 +31,17 @@ final class DeclaredTables {
     private final Tables tables;
     private final TableSettler settler;
     private final SimulatedKeys keys;
+    private final Dispatcher api;
     private final Map<DeclaredTable, TableDeclaration> declarations = new LinkedHashMap<>();
 
     /** Validates all tables; throws {@link DeclaredTable.RejectedException} for the first invalid one. */
-    DeclaredTables(List<DeclaredTable> declared, NodeExtension.Host host, TableSettler settler, SimulatedKeys keys) {
+    DeclaredTables(
+            List<DeclaredTable> declared,
+            NodeExtension.Host host,
+            TableSettler settler,
+            SimulatedKeys keys,
+            Dispatcher api) {
+        this.api = api;
         this.keys = keys;
         this.tables = host.pool().tables();
         this.settler = settler;
@@ -42,10 +56,32 @@ final class DeclaredTables {
 
     /** Blocks until every table is as declared and has no change in progress. */
     void apply() {
+        List<DeclaredTable> absent = declarations.keySet().stream()
+                .filter(table -> tables.current().get(declarations.get(table).name()) == null)
+                .toList();
         CompletableFuture.allOf(declarations.keySet().stream()
                         .map(table -> apply(table).toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
                 .join();
+        absent.forEach(this::putItems);
+    }
+
+    private void putItems(DeclaredTable table) {
+        Operations.Entry put = api.named("PutItem");
+
+        for (int i = 0; i < table.items().size(); i++) {
+            byte[] body = "{\"TableName\":\"%s\",\"Item\":%s}"
+                    .formatted(declarations.get(table).name(), table.items().get(i))
+                    .getBytes(StandardCharsets.UTF_8);
+            try {
+                Call call = api.read(Caller.ITSELF, put, body, new RequestMemory(new RequestBudget(Integer.MAX_VALUE)));
+                put.operation().handle(call).toCompletableFuture().join();
+            } catch (RuntimeException e) {
+                ApiError error = Dispatcher.toError(e, put.name(), "none");
+                throw new DeclaredTable.RejectedException(
+                        table.source(), "item " + (i + 1) + ": " + error.getMessage());
+            }
+        }
     }
 
     private CompletionStage<Void> apply(DeclaredTable declared) {

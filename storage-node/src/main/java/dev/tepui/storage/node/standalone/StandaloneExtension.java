@@ -119,7 +119,12 @@ final class StandaloneExtension implements NodeExtension {
                 this::isObjectStoreChecked,
                 "the check of the backup directory",
                 List.of("archive-pool-check", "archive-lost-pools"));
-        tables = new DeclaredTables(declared.toCompletableFuture().join(), host, settler, keys);
+        tables = new DeclaredTables(
+                declared.toCompletableFuture().join(),
+                host,
+                settler,
+                keys,
+                servers.api().dispatcher());
         tables.apply();
     }
 
