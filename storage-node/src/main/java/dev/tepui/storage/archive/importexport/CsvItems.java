@@ -18,6 +18,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads items from CSV: one item per row and one attribute per column. An empty field is an absent attribute, and a row
@@ -26,6 +29,9 @@ import java.util.Map;
 final class CsvItems implements ItemReader {
     /** The delimiters that spreadsheets use, with the standard one first. */
     private static final char[] DELIMITERS = {',', ';', '\t', '|'};
+
+    /** The first line with which Excel declares the delimiter. */
+    private static final Pattern DECLARED_DELIMITER = Pattern.compile("\"?(?i:sep)=([,;:| \t])\"?");
 
     /** Maximum number of characters inspected to detect the delimiter. */
     private static final int HEADER_MAX_CHARACTERS = 64 * 1024;
@@ -45,15 +51,18 @@ final class CsvItems implements ItemReader {
                         .newDecoder()
                         .onMalformedInput(CodingErrorAction.REPLACE)
                         .replaceWith(UNREADABLE)));
-        this.rows = new CsvRows(in, delimiter(in));
+        String first = peekLine(in);
+        Matcher declared = DECLARED_DELIMITER.matcher(first);
+        boolean isDeclared = declared.matches();
+        char detected = isDeclared ? declared.group(1).charAt(0) : detectDelimiter(first);
+        this.rows = new CsvRows(in, Objects.requireNonNullElse(options.delimiter(), detected));
+        if (isDeclared) {
+            rows.next();
+        }
         this.columns = options.header() == null ? header() : options.header();
     }
 
-    /** Returns the configured delimiter, or else the one that fits the first line. */
-    private char delimiter(BufferedReader in) throws IOException {
-        if (options.delimiter() != null) {
-            return options.delimiter();
-        }
+    private static String peekLine(BufferedReader in) throws IOException {
         in.mark(HEADER_MAX_CHARACTERS);
         StringBuilder line = new StringBuilder();
         for (int next = in.read();
@@ -62,8 +71,12 @@ final class CsvItems implements ItemReader {
             line.append((char) next);
         }
         in.reset();
+        return line.toString();
+    }
+
+    private char detectDelimiter(String firstLine) throws IOException {
         for (char candidate : DELIMITERS) {
-            CsvRows.Row first = new CsvRows(new StringReader(line.toString()), candidate).next();
+            CsvRows.Row first = new CsvRows(new StringReader(firstLine), candidate).next();
             if (first != null && first.problem() == null && fits(first.fields())) {
                 return candidate;
             }
@@ -82,22 +95,23 @@ final class CsvItems implements ItemReader {
         if (first == null) {
             return List.of();
         }
+        String line = "Line " + first.line();
         if (first.problem() != null) {
-            throw new IOException("Line 1 must name the columns, but " + first.problem());
+            throw new IOException(line + " must name the columns, but " + first.problem());
         }
         List<String> names = first.fields().stream().map(String::strip).toList();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
             if (name.contains(UNREADABLE)) {
-                throw new IOException("Line 1: " + notUtf8(i));
+                throw new IOException(line + ": " + notUtf8(i));
             }
             if (!name.isEmpty() && AttributeNames.problem(name) != null) {
-                throw new IOException("Line 1, field " + (i + 1) + ": " + AttributeNames.problem(name));
+                throw new IOException(line + ", field " + (i + 1) + ": " + AttributeNames.problem(name));
             }
         }
         for (String key : options.key()) {
             if (!names.contains(key)) {
-                throw new IOException("Line 1 must name the columns, and the key " + key + " is not among them: "
+                throw new IOException(line + " must name the columns, and the key " + key + " is not among them: "
                         + ItemReader.excerpt(String.join(" | ", names))
                         + ". Names are case-sensitive; remove any lines above the header, or set HeaderList");
             }

@@ -1,7 +1,10 @@
 package dev.tepui.storage.background.importexport;
 
 import dev.tepui.storage.wire.json.JsonText;
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Collects the item errors of an import, in the line format of DynamoDB's import log. Not thread-safe. */
@@ -61,5 +64,15 @@ final class ImportErrors {
 
     String first() {
         return report.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("");
+    }
+
+    /** Returns the file and the message of the first error in a report. */
+    static String describeFirst(InputStream report) throws IOException {
+        JsonObject error = new JsonObject(new String(report.readNBytes(REPORT_MAX_BYTES), StandardCharsets.UTF_8)
+                .lines()
+                .findFirst()
+                .orElseThrow());
+        String message = error.getJsonArray("errorMessages").getString(0);
+        return error.getJsonObject("itemS3Pointer").getString("key") + ": " + message;
     }
 }

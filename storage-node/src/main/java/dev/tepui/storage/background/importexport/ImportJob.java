@@ -8,6 +8,7 @@ import dev.tepui.storage.background.job.JobWork;
 import dev.tepui.storage.background.job.NewTableTarget;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.runner.ItemLoader;
+import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
@@ -15,6 +16,8 @@ import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,6 +133,25 @@ final class ImportJob implements JobWork {
                         "Some of the items failed validation checks and were not imported. Please check the objects "
                                 + reports(parseRequest(job)) + job.id()
                                 + "/ in the bucket for more details, or the log of the storage "
-                                + "nodes when the bucket cannot be written.");
+                                + "nodes when the bucket cannot be written." + firstError(job));
+    }
+
+    /** Other members have run the parts, so the error comes from their reports. Empty if none is readable. */
+    private String firstError(Job job) {
+        ImportRequest wanted = parseRequest(job);
+        ObjectStore bucket = new UserBucket(wanted.bucket(), parts.stores());
+        try {
+            List<String> reports = new ArrayList<>();
+            bucket.list(reports(wanted) + job.id() + "/", entry -> reports.add(entry.name()));
+            if (reports.isEmpty()) {
+                return "";
+            }
+            try (InputStream report = bucket.get(reports.getFirst())) {
+                return " The first error is in " + ImportErrors.describeFirst(report);
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot read the import error report job={} reason={}", job.id(), FailureText.of(e));
+            return "";
+        }
     }
 }

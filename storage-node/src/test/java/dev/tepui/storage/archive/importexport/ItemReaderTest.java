@@ -115,6 +115,13 @@ class ItemReaderTest {
     }
 
     @Test
+    void shouldUseTheDelimiterThatExcelDeclares() throws IOException {
+        assertThat(read(CSV, "sep=;\r\nid;name\r\n1;a,b")).isEqualTo("id=1 name=a,b");
+        assertThat(read(CSV, "\"SEP=:\"\nid:name\n1:a")).isEqualTo("id=1 name=a");
+        assertThatThrownBy(() -> read(CSV, "sep=;\nID;name")).hasMessageStartingWith("Line 2 must name the columns");
+    }
+
+    @Test
     void shouldReportAnInvalidHeader() {
         assertThatThrownBy(() -> read(CSV, "Report 2026,\nid,name\n1,a"))
                 .hasMessage("Line 1 must name the columns, and the key id is not among them: Report 2026 | "

@@ -126,6 +126,9 @@ class ImportJobTest {
 
         assertThat(job.status()).isEqualTo(Job.Status.FAILED);
         assertThat(job.failure().code()).isEqualTo("ItemValidationError");
+        assertThat(job.failure().message())
+                .contains("The first error is in people.csv: ")
+                .endsWith("Missing the key id in the item");
         assertThat(job.counts()).isEqualTo(new Job.Counts(3, 2, 26, 1));
         Table table = opened();
         assertThat(stored(table, 1)).containsEntry("name", new AttributeValue.S("Ann"));
