@@ -33,7 +33,8 @@ final class GetShardIterator implements Operation {
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
         String type = request.string("ShardIteratorType");
-        Position number = number(type, request.string("SequenceNumber"));
+        String number = request.string("SequenceNumber");
+        checkPresence(type, number);
         Long millis = timestamp(type, (Double) request.get("Timestamp"));
         String shardId = request.string("ShardId");
         return streams.find(call, StreamArn.of(request.string("StreamArn"))).thenCompose(found -> {
@@ -88,7 +89,7 @@ final class GetShardIterator implements Operation {
                 });
     }
 
-    private static Position number(String type, String sequenceNumber) {
+    private static void checkPresence(String type, String sequenceNumber) {
         boolean wanted = type.equals(AT) || type.equals(AFTER);
         if (wanted && sequenceNumber == null) {
             throw ApiError.invalidParameter("Invalid SequenceNumber");
@@ -96,7 +97,6 @@ final class GetShardIterator implements Operation {
         if (!wanted && sequenceNumber != null) {
             throw ApiError.invalidParameter("SequenceNumber should not be passed for this iterator type");
         }
-        return wanted ? SequenceNumber.parse(sequenceNumber) : null;
     }
 
     /** The requested time in epoch milliseconds; null for the other iterator types. */
@@ -125,7 +125,8 @@ final class GetShardIterator implements Operation {
     }
 
     /** The position after which reading begins. */
-    private static Position start(String type, Position number, StreamShard shard, StreamLookup.CaptureState kept) {
+    private static Position start(
+            String type, String sequenceNumber, StreamShard shard, StreamLookup.CaptureState kept) {
         Capture capture = kept.capture();
         Position trimmed = kept.captures().trimmed();
         Position begin = later(capture.from(), shard.from());
@@ -136,11 +137,16 @@ final class GetShardIterator implements Operation {
             case TRIM_HORIZON -> earlier(end, oldest);
             case LATEST -> earlier(end, later(oldest, Position.endOf(kept.appliedIndex())));
             default -> {
+                Position number = SequenceNumber.parse(sequenceNumber);
                 Position after = type.equals(AT) ? SequenceNumber.before(number) : number;
                 if (begin.isAfter(number) || last != null && number.isAfter(last)) {
                     throw ApiError.validation("Invalid SequenceNumber for the shard");
                 }
-                if (trimmed.isAfter(after)) {
+                // DynamoDB closes a shard long before its first record expires, so clients rely on its advertised
+                // start.
+                // That number is no record's, so it cannot be a checkpoint whose record a client would miss.
+                boolean isAtStart = type.equals(AT) && number.equals(begin);
+                if (trimmed.isAfter(after) && !isAtStart) {
                     throw ApiError.trimmedDataAccess(
                             "The operation attempted to read past the oldest stream record " + "in a shard.");
                 }

@@ -292,6 +292,15 @@ class StreamOperationsTest {
                                 + "','ShardIteratorType':'AT_SEQUENCE_NUMBER','SequenceNumber':'" + first + "'}"))
                 .startsWith("TrimmedDataAccessException");
         assertThat(records(arn, "TRIM_HORIZON", 10)).hasSize(1);
+
+        String start = ok("DescribeStream", "{'StreamArn':'" + arn + "'}")
+                .getJsonObject("StreamDescription")
+                .getJsonArray("Shards")
+                .getJsonObject(shardIds(arn).indexOf(shard))
+                .getJsonObject("SequenceNumberRange")
+                .getString("StartingSequenceNumber");
+        assertThat(iterator(arn, shard, "AT_SEQUENCE_NUMBER", start))
+                .isEqualTo(iterator(arn, shard, "TRIM_HORIZON", null));
     }
 
     @Test
@@ -326,8 +335,9 @@ class StreamOperationsTest {
         assertThat(rejected(
                         "GetShardIterator",
                         "{'StreamArn':'" + arn + "','ShardId':'" + shard.replace("-0", "-9")
-                                + "','ShardIteratorType':'LATEST'}"))
-                .startsWith("ResourceNotFoundException");
+                                + "','ShardIteratorType':'AT_SEQUENCE_NUMBER','SequenceNumber':'" + "4".repeat(26)
+                                + "'}"))
+                .isEqualTo("ResourceNotFoundException: Requested resource not found: Shard does not exist");
         assertThat(rejected(
                         "GetShardIterator",
                         "{'StreamArn':'" + arn + "','ShardId':'" + shard
