@@ -75,7 +75,7 @@ public final class SignatureAuthentication implements Authentication {
         Signed signed = new Signed(signedHeaders, time, CredentialScope.check(credential, time, service));
         String id = credential.substring(0, credential.indexOf('/'));
         Identity identity = identity(id, head.header(SECURITY_TOKEN));
-        checkDeclaredHash(head.header(BODY_HASH));
+        checkDeclaredHash(declaredHash(head));
         return received -> {
             check(head, signed, header.get(AuthorizationHeader.SIGNATURE), identity, received);
             return identity.principal();
@@ -139,8 +139,8 @@ public final class SignatureAuthentication implements Authentication {
     }
 
     /**
-     * The header that selects the operation must be signed like the body. Otherwise a request could be replayed as
-     * another operation.
+     * Without TLS, the header that selects the operation must be signed like the body. Otherwise a request could be
+     * replayed as another operation.
      */
     private static List<String> signedHeaders(RequestHead head, AuthorizationHeader header) {
         List<String> names = List.of(header.get(AuthorizationHeader.SIGNED_HEADERS)
@@ -149,8 +149,9 @@ public final class SignatureAuthentication implements Authentication {
         if (!names.contains("host")) {
             throw invalid("'Host' must be a 'SignedHeader' in the AWS Authorization.");
         }
-        if (head.header(TARGET) != null && !names.contains(TARGET)) {
-            throw invalid("'X-Amz-Target' must be a 'SignedHeader' in the AWS Authorization.");
+        if (head.header(TARGET) != null && !names.contains(TARGET) && !head.isSecure()) {
+            throw invalid("'X-Amz-Target' must be a 'SignedHeader' in the AWS Authorization."
+                    + " A client that does not sign it must connect with TLS.");
         }
         return names;
     }
@@ -193,6 +194,12 @@ public final class SignatureAuthentication implements Authentication {
                 : new Principal.ServiceAccount(key.namespace(), key.serviceAccount(), key.id(), key.id(), null);
     }
 
+    /** Null if there is none. Elixir's ExAws sends an empty header, and signs the real hash. */
+    private static String declaredHash(RequestHead head) {
+        String hash = head.header(BODY_HASH);
+        return hash == null || hash.isBlank() ? null : hash;
+    }
+
     /** A placeholder instead of a real hash would allow an attacker to change the body. */
     private static void checkDeclaredHash(String hash) {
         if (hash != null && hash.length() != HASH_DIGITS) {
@@ -202,7 +209,7 @@ public final class SignatureAuthentication implements Authentication {
 
     private void check(RequestHead head, Signed signed, String signature, Identity identity, byte[] received) {
         String hash = Signatures.hash(received);
-        String declared = head.header(BODY_HASH);
+        String declared = declaredHash(head);
         if (declared != null && !declared.equals(hash)) {
             throw invalid("The header 'x-amz-content-sha256' does not match the body that was received.");
         }

@@ -14,7 +14,7 @@ final class SignatureTime {
     private static final int CHARACTERS = 16;
 
     /** The maximum clock skew of clients. */
-    private static final Duration SKEW_MAX = Duration.ofMinutes(5);
+    private static final Duration SKEW_MAX = Duration.ofMinutes(15);
 
     private SignatureTime() {}
 
@@ -22,11 +22,11 @@ final class SignatureTime {
         long signedMillis = parse(time);
         if (signedMillis < nowMillis - SKEW_MAX.toMillis()) {
             throw SignatureAuthentication.invalid("Signature expired: " + time + " is now earlier than "
-                    + format(nowMillis - SKEW_MAX.toMillis()) + " (" + format(nowMillis) + " - 5 min.)");
+                    + format(nowMillis - SKEW_MAX.toMillis()) + " (" + format(nowMillis) + " - 15 min.)");
         }
         if (signedMillis > nowMillis + SKEW_MAX.toMillis()) {
             throw SignatureAuthentication.invalid("Signature not yet current: " + time + " is still later than "
-                    + format(nowMillis + SKEW_MAX.toMillis()) + " (" + format(nowMillis) + " + 5 min.)");
+                    + format(nowMillis + SKEW_MAX.toMillis()) + " (" + format(nowMillis) + " + 15 min.)");
         }
     }
 

@@ -85,13 +85,7 @@ public final class ForwardedRequests {
         private CompletionStage<Operation.ResponseBody> start(byte[] body) {
             call = parts.dispatcher().read(visit.authenticate(body), entry, body, memory);
             admission = parts.dispatcher().requireAdmission(call, RequestOrigin.REMOTE);
-            parts.dispatcher()
-                    .identify(
-                            call,
-                            Invocation.of(
-                                    head.header("amz-sdk-invocation-id"),
-                                    head.header("amz-sdk-request"),
-                                    head.header("amz-sdk-retry")));
+            parts.dispatcher().identify(call, Invocation.of(head::header));
             return visit.permit(call, entry)
                     .thenCompose(permitted -> entry.operation().handle(call));
         }

@@ -112,7 +112,7 @@ final class HttpAccessAdapter {
     }
 
     private static RequestHead head(HttpServerRequest request) {
-        RequestHead head = new RequestHead(request.method().name(), request.uri());
+        RequestHead head = new RequestHead(request.method().name(), request.uri()).secure(request.isSSL());
         request.headers().forEach(head::add);
         return head;
     }

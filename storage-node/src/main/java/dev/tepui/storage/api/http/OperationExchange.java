@@ -23,9 +23,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A complete request for an operation, from its dispatch to its response. */
 final class OperationExchange implements RequestOrigin {
-    private static final CharSequence INVOCATION_ID = HttpHeaders.createOptimized("amz-sdk-invocation-id");
-    private static final CharSequence SDK_REQUEST = HttpHeaders.createOptimized("amz-sdk-request");
-    private static final CharSequence SDK_RETRY = HttpHeaders.createOptimized("amz-sdk-retry");
     /** Newer SDKs wait at least this long before they retry. */
     private static final CharSequence RETRY_AFTER_MILLIS = HttpHeaders.createOptimized("x-amz-retry-after");
 
@@ -123,12 +120,7 @@ final class OperationExchange implements RequestOrigin {
     private CompletionStage<Operation.ResponseBody> dispatch(Caller caller, Operations.Entry entry, byte[] bytes) {
         call = loop.dispatcher.read(caller, entry, bytes, body.memory());
         admission = loop.dispatcher.requireAdmission(call, this);
-        loop.dispatcher.identify(
-                call,
-                Invocation.of(
-                        request.getHeader(INVOCATION_ID),
-                        request.getHeader(SDK_REQUEST),
-                        request.getHeader(SDK_RETRY)));
+        loop.dispatcher.identify(call, Invocation.of(request::getHeader));
         return visit.permit(call, entry)
                 .thenCompose(permitted -> entry.operation().handle(call));
     }

@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.operation;
 
+import java.util.function.UnaryOperator;
+
 /**
  * Identifies one attempt of a request that a client may retry. AWS SDKs send the same invocation ID with all attempts,
  * and number them.
@@ -10,13 +12,21 @@ public record Invocation(String id, int attempt) {
     private static final String ATTEMPT = "attempt=";
     private static final int DIGITS_MAX = 9;
 
+    /** Parses the headers, which {@code header} returns by name. Null if they do not identify the attempt. */
+    public static Invocation of(UnaryOperator<String> header) {
+        String id = header.apply("amz-sdk-invocation-id");
+        String request = header.apply("amz-sdk-request");
+        // The SDK for PHP has its own spelling.
+        return id == null
+                ? of(header.apply("aws-sdk-invocation-id"), request, header.apply("aws-sdk-retry"))
+                : of(id, request, header.apply("amz-sdk-retry"));
+    }
+
     /**
-     * Parses the headers, each of which may be null.
+     * Parses the values of the headers, each of which may be null.
      *
-     * @param id {@code amz-sdk-invocation-id}
-     * @param request {@code amz-sdk-request}, such as {@code attempt=2; max=3}
-     * @param retry {@code amz-sdk-retry} of the SDK for Java 1, such as {@code 1/25/495}
-     * @return null if the headers do not identify the attempt
+     * @param request such as {@code attempt=2; max=3}
+     * @param retry the older form, such as {@code 1/25/495}
      */
     public static Invocation of(String id, String request, String retry) {
         if (id == null) {

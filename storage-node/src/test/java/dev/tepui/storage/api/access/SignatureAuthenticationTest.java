@@ -206,16 +206,16 @@ class SignatureAuthenticationTest {
                                 + " http://en.wikipedia.org/wiki/ISO_8601"),
                 arguments(
                         GOOD,
-                        "20150830T123059Z",
+                        "20150830T122059Z",
                         Type.INVALID_SIGNATURE,
-                        "Signature expired: 20150830T123059Z is now earlier than 20150830T123100Z"
-                                + " (20150830T123600Z - 5 min.)"),
+                        "Signature expired: 20150830T122059Z is now earlier than 20150830T122100Z"
+                                + " (20150830T123600Z - 15 min.)"),
                 arguments(
                         GOOD,
-                        "20150830T124101Z",
+                        "20150830T125101Z",
                         Type.INVALID_SIGNATURE,
-                        "Signature not yet current: 20150830T124101Z is still later than 20150830T124100Z"
-                                + " (20150830T123600Z + 5 min.)"));
+                        "Signature not yet current: 20150830T125101Z is still later than 20150830T125100Z"
+                                + " (20150830T123600Z + 15 min.)"));
     }
 
     private static Stream<Arguments> errorsOfContent() {
@@ -328,7 +328,8 @@ class SignatureAuthenticationTest {
         assertRejected(
                 named("post-vanilla").with("X-Amz-Target", "DynamoDB_20120810.DeleteTable"),
                 Type.INVALID_SIGNATURE,
-                "'X-Amz-Target' must be a 'SignedHeader' in the AWS Authorization.");
+                "'X-Amz-Target' must be a 'SignedHeader' in the AWS Authorization."
+                        + " A client that does not sign it must connect with TLS.");
     }
 
     @Test
@@ -350,7 +351,7 @@ class SignatureAuthenticationTest {
 
     /** Also when the client and the pool are on different dates. */
     @ParameterizedTest
-    @ValueSource(strings = {"2026-12-23T23:55:01Z", "2026-12-24T00:04:59Z"})
+    @ValueSource(strings = {"2026-12-23T23:45:01Z", "2026-12-24T00:14:59Z"})
     void shouldTolerateClockSkew(Instant signedAt) {
         Instant now = Instant.parse("2026-12-24T00:00:00Z");
         RequestHead head = new RequestHead("POST", "/").add("Host", "pool");

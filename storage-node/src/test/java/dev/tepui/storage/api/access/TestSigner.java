@@ -30,11 +30,15 @@ public record TestSigner(String accessKeyId, String secret, String token) {
      * @param target the operation; null for the token service
      */
     public Map<String, String> headers(Instant now, String host, String service, String target, String body) {
+        return headersWith(now, host, service, target == null ? Map.of() : Map.of("x-amz-target", target), body);
+    }
+
+    /** The same for any headers to sign, by lower-case name. */
+    public Map<String, String> headersWith(
+            Instant now, String host, String service, Map<String, String> signed, String body) {
         String time = TIME.format(now);
         Map<String, String> headers = new TreeMap<>(Map.of("x-amz-date", time));
-        if (target != null) {
-            headers.put("x-amz-target", target);
-        }
+        headers.putAll(signed);
         if (token != null) {
             headers.put("x-amz-security-token", token);
         }

@@ -52,6 +52,10 @@ public final class AuthenticatingServer implements AutoCloseable {
     private volatile Authorization authorization = Authorization.OPEN;
 
     public AuthenticatingServer() {
+        this(WITHOUT_MEMORY);
+    }
+
+    AuthenticatingServer(ApiServerConfig config) {
         set(Mode.REQUIRED);
         StsEndpoint logins =
                 new StsEndpoint(() -> settings, TokenReviews.NONE, NOW::toEpochMilli, () -> PoolVersion.NEWEST);
@@ -72,7 +76,7 @@ public final class AuthenticatingServer implements AutoCloseable {
                 logins,
                 NOW::toEpochMilli);
         AuditLog log = new AuditLog(audit, "us-east-1", NOW::toEpochMilli);
-        server = new TestServer(WITHOUT_MEMORY, new AccessGate(parts, rejections, log));
+        server = new TestServer(config, new AccessGate(parts, rejections, log));
     }
 
     public void set(Mode mode) {
@@ -96,6 +100,11 @@ public final class AuthenticatingServer implements AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString(body));
         headers.forEach(request::header);
         return server.send(request.build());
+    }
+
+    /** The plaintext port, and then the TLS port if there is one. */
+    List<Integer> ports() {
+        return server.server().ports();
     }
 
     /** Starts the DAX port, which uses the same access gate. */

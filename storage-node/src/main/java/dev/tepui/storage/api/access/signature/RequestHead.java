@@ -16,6 +16,7 @@ public final class RequestHead {
     private final List<String> names = new ArrayList<>(USUAL_HEADERS);
     private final List<String> values = new ArrayList<>(USUAL_HEADERS);
     private OptionalLong arrivedMillis = OptionalLong.empty();
+    private boolean isSecure;
 
     /**
      * Creates a head without headers.
@@ -43,6 +44,16 @@ public final class RequestHead {
     /** The arrival time in epoch milliseconds; empty if the head has just arrived. */
     public OptionalLong arrivedMillis() {
         return arrivedMillis;
+    }
+
+    /** Records whether the request has come from the client to this member over TLS. */
+    public RequestHead secure(boolean hasTls) {
+        isSecure = hasTls;
+        return this;
+    }
+
+    public boolean isSecure() {
+        return isSecure;
     }
 
     /** Such as {@code POST}. */
