@@ -39,6 +39,14 @@ public record ReadOptions(Projection projection, boolean consistent) {
         }
     }
 
+    /** Whether the projection selects nothing of an item. */
+    public boolean selectsNothing(Bytes item) {
+        return projection != null
+                && projection
+                        .applyTo(ItemCodec.decode(item.array()).attributes())
+                        .isEmpty();
+    }
+
     /** Writes the requested attributes of an item as an object. A whole item is written directly from its bytes. */
     public void write(JsonOutput out, Bytes item) {
         if (projection == null) {

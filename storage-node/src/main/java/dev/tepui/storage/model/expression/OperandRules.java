@@ -119,7 +119,7 @@ record OperandRules(SemanticErrors problems) {
             case AttributeValue.BS ignored -> "BINARY_SET";
             case AttributeValue.M ignored -> "MAP";
             case AttributeValue.L ignored -> "LIST";
-            case AttributeValue.Bool ignored -> "BOOLEAN";
+            case AttributeValue.Bool ignored -> "BOOL";
             case AttributeValue.Null ignored -> "NULL";
         };
     }

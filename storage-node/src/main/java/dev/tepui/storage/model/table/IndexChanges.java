@@ -5,8 +5,8 @@ import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.BillingMode;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
-import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * Validates the changes to global secondary indexes and vector indexes in a table update. Only one index can be created
@@ -145,12 +145,11 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
         if (after.billingMode() == BillingMode.PAY_PER_REQUEST) {
             return null;
         }
-        List<GlobalIndex> indexes = after.globalIndexes();
-        return indexes.stream()
+        String names = after.globalIndexes().stream()
                 .filter(index -> index.provisionedThroughput() == null)
-                .findFirst()
-                .map(index -> ChangeRejection.validation(TableChange.indexWithoutThroughput(index.name())))
-                .orElse(null);
+                .map(GlobalIndex::name)
+                .collect(Collectors.joining(","));
+        return names.isEmpty() ? null : ChangeRejection.validation(TableChange.indexWithoutThroughput(names));
     }
 
     private ChangeRejection unknown(String name, String action) {

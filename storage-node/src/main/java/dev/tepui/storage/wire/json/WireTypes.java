@@ -46,7 +46,12 @@ final class WireTypes {
         return switch (parser.currentToken()) {
             case VALUE_TRUE -> Boolean.TRUE;
             case VALUE_FALSE -> Boolean.FALSE;
-            case VALUE_STRING -> throw ApiError.serialization("Unexpected token received from parser");
+            case VALUE_STRING ->
+                switch (parser.getText()) {
+                    case "true" -> Boolean.TRUE;
+                    case "false" -> Boolean.FALSE;
+                    default -> throw ApiError.serialization("Unexpected token received from parser");
+                };
             default -> throw scalarMismatch(parser.currentToken(), "Boolean");
         };
     }

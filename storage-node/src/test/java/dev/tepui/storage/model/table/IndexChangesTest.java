@@ -146,6 +146,14 @@ class IndexChangesTest {
     }
 
     @Test
+    void shouldNameEveryIndexWithoutThroughput() {
+        Table onDemand = table(index("one", Status.ACTIVE), index("two", Status.ACTIVE));
+
+        assertThat(change(BillingMode.PROVISIONED, UNITS, List.of(), List.of()).rejection(onDemand))
+                .isEqualTo(ChangeRejection.validation(TableChange.indexWithoutThroughput("one,two")));
+    }
+
+    @Test
     void shouldRequireThroughputThatMatchesTheBillingMode() {
         Table onDemand = table(index("one", Status.ACTIVE));
         Table provisioned = provisioned(onDemand);

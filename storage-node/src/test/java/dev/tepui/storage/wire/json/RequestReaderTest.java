@@ -125,7 +125,7 @@ class RequestReaderTest {
                         + "but found: 2",
                 "PutItem | {\"Item\":{\"a\":{\"B\":\"YR==\"}}} | Invalid last non-pad Base64 character dectected",
                 "PutItem | {\"Item\":{\"a\":{\"B\":\"!!!!\"}}} | Invalid Base64 character in a binary value",
-                "PutItem | {\"Item\":{\"a\":{\"BOOL\":\"true\"}}} | Unexpected token received from parser",
+                "PutItem | {\"Item\":{\"a\":{\"BOOL\":\"x\"}}} | Unexpected token received from parser",
                 "PutItem | {\"Item\":{\"a\":{\"SS\":\"x\"}}} | Unexpected field type",
                 "ListTables | {\"Limit\":\"x\"} | STRING_VALUE cannot be converted to Integer",
                 "CreateTable | {\"ProvisionedThroughput\":[]} | Unrecognized collection type "

@@ -142,7 +142,7 @@ public final class ExecuteTransaction implements Operation {
             wanted.add(new RequestedSelect(wanted.size(), table, select, ReadOptions.of(select, true)));
         }
         Capacity capacity = Capacity.of(call.request());
-        return reader.read(call, wanted).thenApply(found -> out -> found.write(out, capacity));
+        return reader.read(call, wanted).thenApply(found -> out -> found.write(out, capacity, false));
     }
 
     private CompletionStage<ResponseBody> write(Call call, List<Structure> requests, List<Statement> statements) {

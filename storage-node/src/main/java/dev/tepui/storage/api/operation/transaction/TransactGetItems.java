@@ -42,7 +42,7 @@ public final class TransactGetItems implements Operation {
                 .map(item -> wanted(item.structure("Get")))
                 .toList();
         Capacity capacity = Capacity.of(call.request());
-        return reader.read(call, wanted).thenApply(found -> out -> found.write(out, capacity));
+        return reader.read(call, wanted).thenApply(found -> out -> found.write(out, capacity, true));
     }
 
     private static RequestedGet wanted(Structure get) {

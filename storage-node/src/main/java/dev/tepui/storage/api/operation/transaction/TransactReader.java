@@ -69,14 +69,14 @@ public record TransactReader(TableLookup tables, Groups groups, Transactions tra
 
     /** The results of all reads, in request order. */
     public record Found(List<FoundItem> items) {
-        /** Writes the whole response. */
-        public void write(JsonOutput out, Capacity capacity) {
+        /** Writes the whole response. With {@code omitsEmpty}, an empty projection looks like a missing item. */
+        public void write(JsonOutput out, Capacity capacity, boolean omitsEmpty) {
             out.beginObject();
             writeCapacity(out, capacity);
             out.name("Responses").beginArray();
             for (FoundItem item : items) {
                 out.beginObject();
-                if (item.item() != null) {
+                if (item.item() != null && !(omitsEmpty && item.options().selectsNothing(item.item()))) {
                     item.options().write(out.name("Item"), item.item());
                 }
                 out.endObject();
