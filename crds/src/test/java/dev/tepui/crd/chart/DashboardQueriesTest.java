@@ -77,12 +77,15 @@ class DashboardQueriesTest {
                         "tepui_table_request_seconds_count{operation='GetItem',table='orders'} 0+60x20",
                         "tepui_table_request_seconds_sum{operation='Scan',table='orders'} 1x20",
                         "tepui_table_request_seconds_count{operation='Scan',table='orders'} 1x20",
+                        "tepui_table_latency_seconds_bucket{operation='GetItem',table='orders',le='1.0'} 0+60x20",
+                        "tepui_table_latency_seconds_bucket{operation='GetItem',table='orders',le='+Inf'} 0+60x20",
                         "tepui_provisioned_write_units{table='orders'} 5x20"));
 
         expect(Panel.named("table: Throttled requests").query(), Map.of("{operation='PutItem'}", 1));
         expect(Panel.named("table: System errors").query(), Map.of("{operation='none'}", 0));
         expect(Panel.named("table: Consumed read capacity").query(), Map.of("{table='orders'}", 2));
         expect(Panel.named("table: Mean latency of successful requests").query(), Map.of("{operation='GetItem'}", 0.5));
+        expect(Panel.named("table: Median latency").query(), Map.of("{operation='GetItem'}", 0.5));
         expect(Panel.named("teams: Read units").query(), Map.of("{namespace='shop'}", 1_200));
         expect(hasData(Panel.named("teams: Highest capacity utilization")), Map.of("{}", 1));
         evaluate();

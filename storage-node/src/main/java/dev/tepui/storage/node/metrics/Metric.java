@@ -29,6 +29,12 @@ public enum Metric {
             "Latency of successful requests for a table. Has a sum and a count, but no quantiles.",
             "operation",
             "table"),
+    TABLE_LATENCY_SECONDS(
+            "tepui_table_latency_seconds",
+            "Latency of successful requests, for up to 200 pairs of table and operation. A pair without requests"
+                    + " is removed after 5 to 10 minutes.",
+            "operation",
+            "table"),
     CONSUMED_READ_UNITS(
             "tepui_consumed_read_units_total",
             "Read capacity units consumed by a table and its local secondary indexes (index is empty), or"

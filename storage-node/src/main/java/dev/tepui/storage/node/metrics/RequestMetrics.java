@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Records request counts and latencies. Called once per request on event loops, so it needs only a few map lookups and
- * allocates nothing after the first request of a kind.
+ * Records request counts and latencies. Called once per request on event loops, so it needs only a few map lookups.
  *
  * <p>The label {@code table} is empty for requests without a table, and for tables that do not exist, because a client
  * could otherwise create unbounded series. Other values follow {@link TableLabels}.
@@ -21,6 +20,7 @@ public final class RequestMetrics implements RequestObserver {
     private final Counter requests;
     private final Histogram seconds;
     private final Summary tableSeconds;
+    private final TableLatencies latencies;
     private final TableUsageObserver usage;
     private final TableLabels labels = new TableLabels();
     private final Map<String, Histogram.Child> operations = new ConcurrentHashMap<>();
@@ -33,6 +33,7 @@ public final class RequestMetrics implements RequestObserver {
     /** Registers the metrics; {@code usage} is notified of the capacity that requests consume. */
     public RequestMetrics(CollectorRegistry registry, TableUsageObserver usage) {
         this.usage = usage;
+        latencies = new TableLatencies(registry);
         requests = Counter.build(Metric.REQUESTS.id(), Metric.REQUESTS.help())
                 .labelNames(Metric.REQUESTS.labels())
                 .register(registry);
@@ -63,6 +64,7 @@ public final class RequestMetrics implements RequestObserver {
         // Requests without a table are counted but have no per-table latency.
         if (table != null && result.equals(OK)) {
             counters.seconds().observe(nanos / 1e9);
+            latencies.record(operation, table, nanos);
         }
         Counter.Child child = counters.requests().get(result);
         if (child == null) {
@@ -88,6 +90,7 @@ public final class RequestMetrics implements RequestObserver {
 
     /** Removes the series of tables that no longer exist. */
     public void retainTables(Set<String> existing) {
+        latencies.retainTables(existing);
         labels.retainTables(existing);
         // Does not use the result of the call above, because a request that has just looked up its label may be
         // recorded after it.
@@ -96,5 +99,9 @@ public final class RequestMetrics implements RequestObserver {
             TableLabels.remove(requests, gone);
             TableLabels.remove(tableSeconds, gone);
         }
+    }
+
+    TableLatencies latencies() {
+        return latencies;
     }
 }

@@ -42,8 +42,9 @@ public final class TableScopedMetrics {
         return deliveries;
     }
 
-    /** Removes the series of deleted tables if that is due. Called by one thread. */
+    /** Removes the series of deleted tables, and the histograms of idle ones, if that is due. Called by one thread. */
     public void removeDeletedTables(Catalogue catalogue, long nowMillis) {
+        requests.latencies().removeIdle(nowMillis);
         cleanup.poll(catalogue, nowMillis, this::retainTables);
     }
 
