@@ -94,6 +94,10 @@
     <nimbus.version>10.10</nimbus.version>
     <lucene.version>10.6.1</lucene.version>
     <netty.version>4.2.20.Final</netty.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.aws.version>2.32.0-alpha</opentelemetry.aws.version>
+    <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
+    <opentelemetry.xray.version>1.60.0-alpha</opentelemetry.xray.version>
     <palantir.java.format.version>2.103.0</palantir.java.format.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>0.16.0</prometheus.version>

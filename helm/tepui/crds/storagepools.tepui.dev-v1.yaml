@@ -566,6 +566,13 @@ spec:
                 x-kubernetes-validations:
                 - message: "objectStore must specify exactly one of s3 and volumeClaim"
                   rule: "has(self.s3) != has(self.volumeClaim)"
+              otlpEndpoint:
+                description: "The OTLP/HTTP endpoint of an OpenTelemetry collector,\
+                  \ such as `http://collector.monitoring:4318`. It receives spans\
+                  \ for the requests that clients have sampled. Defaults to no tracing.\
+                  \ A change causes a rolling restart."
+                pattern: "^https?://(([a-z0-9]([-a-z0-9]*[a-z0-9])?[.])*[a-z]([-a-z0-9]*[a-z0-9])?[.]?|((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9]))(:[0-9]{1,5})?(/[-a-zA-Z0-9._~/]*)?$"
+                type: "string"
               peers:
                 description: "The pools in other regions, usually in other clusters,\
                   \ with which this pool may replicate global tables. You can use\
@@ -1706,6 +1713,14 @@ spec:
                         type: "string"
                     type: "object"
                 type: "object"
+              slowRequestMillis:
+                description: "The duration from which the members log a request with\
+                  \ its phases, up to 60000 milliseconds. Defaults to 100, and 0 disables\
+                  \ that log. A change causes a rolling restart."
+                format: "int64"
+                maximum: 60000.0
+                minimum: 0.0
+                type: "integer"
               storage:
                 default: {}
                 description: "The persistent volume of each member."

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * {@code BundledServer} reads. The arguments are the module's directory, its version and the output directory.
  */
 final class ServerBundler {
-    /** Only the kubectl plugin uses these Kubernetes API groups, and the standalone server has no Kafka sinks. */
+    /** The standalone server needs neither these Kubernetes API groups, nor Kafka sinks, nor tracing. */
     private static final Pattern UNUSED_JAR =
-            Pattern.compile("(kubernetes-model-(?!core-|common-)|kafka-clients-|lz4-java-).*");
+            Pattern.compile("(kubernetes-model-(?!core-|common-)|kafka-clients-|lz4-java-|opentelemetry-).*");
 
     /** RocksDB's jar has 15 native libraries of about 6 MB each. docs/testing.md lists the platforms that remain. */
     private static final Pattern UNUSED_LIBRARY =

@@ -63,6 +63,8 @@ spec:
   audit: Items
   allowedMigrationSources: [eu-central-1/Orders, us-east-1/shop-*]
   verificationIntervalHours: 24
+  slowRequestMillis: 50
+  otlpEndpoint: http://collector.monitoring:4318
   vectorMemoryPercent: 60
   maintenanceWindows:
   - days: [Saturday, Sunday]

@@ -89,7 +89,7 @@ class ArchitectureTest {
             .toArray(String[]::new);
 
     private static final String ADAPTER_CLASSES =
-            "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient|RuntimeApiServer|RuntimeConnection";
+            "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient" + "|RuntimeApiServer|RuntimeConnection|RequestTracer";
 
     /** Keys and request IDs must be unpredictable. Encryption and vector indexes are not simulated. */
     private static final String EXEMPT_CLASSES =
@@ -203,6 +203,17 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.antlr..", BASE + ".api.partiql.grammar.."));
+    }
+
+    /** A member without a collector must not load the SDK. */
+    @Test
+    void shouldUseOpenTelemetryOnlyInTheTracer() {
+        check(noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.RequestTracer(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.opentelemetry.."));
     }
 
     /** A member without a Kafka sink must not load the client. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -166,6 +167,20 @@ public final class StoragePoolSpec {
             + " from 1 to 8760 hours. Defaults to 168, which is a week. A change causes a"
             + " rolling restart.")
     private Integer verificationIntervalHours;
+
+    @Min(0)
+    @Max(60_000)
+    @JsonPropertyDescription("The duration from which the members log a request with its phases, up to 60000"
+            + " milliseconds. Defaults to 100, and 0 disables that log. A change causes a rolling restart.")
+    private Integer slowRequestMillis;
+
+    @Pattern("^https?://(([a-z0-9]([-a-z0-9]*[a-z0-9])?[.])*[a-z]([-a-z0-9]*[a-z0-9])?[.]?"
+            + "|((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9]))"
+            + "(:[0-9]{1,5})?(/[-a-zA-Z0-9._~/]*)?$")
+    @JsonPropertyDescription("The OTLP/HTTP endpoint of an OpenTelemetry collector, such as"
+            + " `http://collector.monitoring:4318`. It receives spans for the requests that clients have sampled."
+            + " Defaults to no tracing. A change causes a rolling restart.")
+    private String otlpEndpoint;
 
     @JsonPropertyDescription("The DynamoDB tables that migrations may access with the members' AWS identity, as"
             + " `region/table`. A final `*` matches any rest, and an empty list allows none. Migrations with their own"
@@ -403,5 +418,21 @@ public final class StoragePoolSpec {
 
     public void setVerificationIntervalHours(Integer verificationIntervalHours) {
         this.verificationIntervalHours = verificationIntervalHours;
+    }
+
+    public Integer getSlowRequestMillis() {
+        return slowRequestMillis;
+    }
+
+    public void setSlowRequestMillis(Integer slowRequestMillis) {
+        this.slowRequestMillis = slowRequestMillis;
+    }
+
+    public String getOtlpEndpoint() {
+        return otlpEndpoint;
+    }
+
+    public void setOtlpEndpoint(String otlpEndpoint) {
+        this.otlpEndpoint = otlpEndpoint;
     }
 }

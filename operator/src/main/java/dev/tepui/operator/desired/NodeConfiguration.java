@@ -83,6 +83,10 @@ final class NodeConfiguration {
                 .ifPresent(percent -> environment.put("TEPUI_VECTOR_MEMORY_PERCENT", percent.toString()));
         Optional.ofNullable(pool.getSpec().getVerificationIntervalHours())
                 .ifPresent(hours -> environment.put("TEPUI_VERIFICATION_INTERVAL_HOURS", hours.toString()));
+        Optional.ofNullable(pool.getSpec().getSlowRequestMillis())
+                .ifPresent(millis -> environment.put("TEPUI_SLOW_REQUEST_MILLIS", millis.toString()));
+        Optional.ofNullable(pool.getSpec().getOtlpEndpoint())
+                .ifPresent(endpoint -> environment.put("TEPUI_OTLP_ENDPOINT", endpoint));
         Optional.ofNullable(pool.getSpec().getAllowedMigrationSources())
                 .map(sources -> sources.isEmpty() ? "none" : String.join(",", sources))
                 .ifPresent(sources -> environment.put("TEPUI_ALLOWED_MIGRATION_SOURCES", sources));

@@ -91,7 +91,8 @@ public record Configuration(
         long archiveMillis,
         long archiveBacklogBytes,
         long verificationMillis,
-        AllowedSources migrationSources) {
+        AllowedSources migrationSources,
+        DiagnosticsSettings diagnostics) {
 
     /** TCP ports. {@code raft}, {@code admin} and {@code lambda} are 0 if the port is not served. */
     public record Ports(int api, int raft, int admin, int lambda) {}
@@ -199,7 +200,8 @@ public record Configuration(
                 1_000 * read.number("TEPUI_ARCHIVE_SECONDS", 60, 1, 3_600),
                 read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50),
                 3_600_000 * read.number("TEPUI_VERIFICATION_INTERVAL_HOURS", 168, 1, 8_760),
-                AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "*")));
+                AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "*")),
+                DiagnosticsSettings.from(read));
         if (!read.problems.isEmpty()) {
             throw new InvalidException(read.problems);
         }

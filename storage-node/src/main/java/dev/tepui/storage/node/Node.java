@@ -258,7 +258,10 @@ public final class Node implements AutoCloseable {
                 objectStores,
                 regions,
                 access.access(),
-                new ServedRequests(service, counters.requests()),
+                new ServedRequests(
+                        service,
+                        counters.requests(),
+                        configuration.diagnostics().open(configuration.pool(), configuration.node(), machine, closing)),
                 extension.adaptation(pool.groups()));
     }
 

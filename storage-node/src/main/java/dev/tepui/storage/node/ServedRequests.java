@@ -1,12 +1,15 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.api.operation.TableUsageObserver;
+import dev.tepui.storage.api.request.CompletedRequest;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-/** Counts requests and records that clients reach this node. */
-record ServedRequests(ServiceReadiness service, RequestObserver metrics) implements RequestObserver {
+/** Counts and explains requests, and records that clients reach this node. */
+record ServedRequests(ServiceReadiness service, RequestObserver metrics, Consumer<CompletedRequest> diagnostics)
+        implements RequestObserver {
     @Override
     public void responded(String operation, String table, String result, long nanos) {
         service.recordRequest(TimeUnit.NANOSECONDS.toMillis(nanos));
@@ -16,5 +19,10 @@ record ServedRequests(ServiceReadiness service, RequestObserver metrics) impleme
     @Override
     public TableUsageObserver usage() {
         return metrics.usage();
+    }
+
+    @Override
+    public void completed(CompletedRequest request) {
+        diagnostics.accept(request);
     }
 }

@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,19 @@ public final class LocalMachine implements Machine {
 
     private final Random random = new SecureRandom();
 
-    private LocalMachine() {}
+    private final PauseDetector pauses = new PauseDetector(System.nanoTime());
+
+    private LocalMachine() {
+        Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().name("pause-detector").factory())
+                .scheduleWithFixedDelay(
+                        () -> pauses.tick(System.nanoTime()), 0, PauseDetector.TICK_NANOS, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public long pausedNanos(long periodNanos) {
+        return pauses.pausedNanos(System.nanoTime(), periodNanos);
+    }
 
     @Override
     public long epochMillis() {

@@ -42,4 +42,9 @@ public interface Machine {
 
     /** Blocks until the future completes in any way, for at most this long. Returns whether it has completed. */
     boolean await(CompletableFuture<?> future, long millis) throws InterruptedException;
+
+    /** The total length of the pauses of this process that have ended in the period until now. */
+    default long pausedNanos(long periodNanos) {
+        return 0;
+    }
 }

@@ -24,10 +24,13 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.RequestAdmission;
 import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.api.request.CompletedRequest;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.task.Phase;
+import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.net.SocketAddress;
@@ -84,7 +87,7 @@ final class DaxExchange {
     private final String operation;
     private final AccessGate.AccessCheck visit;
     private final String requestId = RequestIds.next();
-    private final long startNanos = System.nanoTime();
+    private final Timeline timeline = new Timeline(System::nanoTime);
 
     private final PendingAttributeLists lists;
     private final NameResolver names;
@@ -223,11 +226,12 @@ final class DaxExchange {
             CompletionStage<Operation.ResponseBody> response = loop.largeRequests()
                     .start(request.json().length, () -> {
                         call = parts.dispatcher().read(caller, entry, request.json(), message.memory());
-                        admission = parts.dispatcher().requireAdmission(call, origin);
+                        admission = parts.dispatcher().requireAdmission(call, origin, timeline);
                         return visit.permit(call, entry)
                                 .thenCompose(permitted -> entry.operation().handle(call));
                     });
             return onEventLoop(response).thenCompose(done -> {
+                timeline.enter(Phase.RESPONSE);
                 changed = WRITES.contains(operation);
                 ResponseTree tree = new ResponseTree();
                 done.write(tree);
@@ -310,16 +314,17 @@ final class DaxExchange {
             admission.end(failure == null, loop.releases());
         }
         ApiError error = failure == null ? null : toError(failure);
+        String result = error == null ? RequestObserver.OK : error.type().shortName();
         // Clients request metadata and endpoints every few seconds, so only their denials are audited.
         if (method != null || error != null && error.type().isAccessError()) {
             visit.audit(call, requestId, error);
         }
-        parts.observer()
-                .responded(
-                        operation,
-                        call == null ? null : call.table(),
-                        error == null ? RequestObserver.OK : error.type().shortName(),
-                        System.nanoTime() - startNanos);
+        parts.observer().responded(operation, call == null ? null : call.table(), result, timeline.end());
+        if (call != null) {
+            parts.observer()
+                    .completed(CompletedRequest.Received.of(operation, requestId, call, header -> null)
+                            .complete(call.table(), result, error == null ? response.length : 0));
+        }
         return error == null
                 ? CompletableFuture.completedFuture(response)
                 : reported(error)

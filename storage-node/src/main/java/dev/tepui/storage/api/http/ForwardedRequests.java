@@ -9,6 +9,7 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.RequestAdmission;
 import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.api.request.CompletedRequest;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestMemory;
@@ -18,6 +19,7 @@ import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.pool.region.ForwardedRequest;
 import dev.tepui.storage.pool.region.ForwardedRequest.Response;
+import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +57,7 @@ public final class ForwardedRequests {
         private final AccessGate.AccessCheck visit;
         private final RequestMemory memory = new RequestMemory(parts.budget());
         private final String requestId = RequestIds.next();
-        private final long startNanos = System.nanoTime();
+        private final Timeline timeline = new Timeline(System::nanoTime);
 
         /** Null until the request has been parsed. */
         private Call call;
@@ -84,7 +86,7 @@ public final class ForwardedRequests {
 
         private CompletionStage<Operation.ResponseBody> start(byte[] body) {
             call = parts.dispatcher().read(visit.authenticate(body), entry, body, memory);
-            admission = parts.dispatcher().requireAdmission(call, RequestOrigin.REMOTE);
+            admission = parts.dispatcher().requireAdmission(call, RequestOrigin.REMOTE, timeline);
             parts.dispatcher().identify(call, Invocation.of(head::header));
             return visit.permit(call, entry)
                     .thenCompose(permitted -> entry.operation().handle(call));
@@ -98,9 +100,12 @@ public final class ForwardedRequests {
             ApiError error = failure == null ? null : Dispatcher.toError(failure, entry.name(), requestId);
             visit.audit(call, requestId, error);
             String result = error == null ? RequestObserver.OK : error.type().shortName();
-            parts.observer()
-                    .responded(
-                            entry.name(), call == null ? null : call.table(), result, System.nanoTime() - startNanos);
+            parts.observer().responded(entry.name(), call == null ? null : call.table(), result, timeline.end());
+            if (call != null) {
+                parts.observer()
+                        .completed(CompletedRequest.Received.of(entry.name(), requestId, call, head::header)
+                                .complete(call.table(), result, error == null ? json.length() : 0));
+            }
             return error == null ? new Response(null, json) : new Response(result, error.getMessage());
         }
     }

@@ -8,11 +8,14 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.RequestAdmission;
 import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.api.request.CompletedRequest;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.task.Phase;
+import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -42,10 +45,12 @@ final class OperationExchange implements RequestOrigin {
 
     private final String requestId = RequestIds.next();
     private final long startNanos = System.nanoTime();
+    private final Timeline timeline = new Timeline(System::nanoTime);
     private String operation = LoopResources.UNKNOWN;
     /** Null until the request is parsed. */
     private Call call;
 
+    private CompletedRequest.Received parsed;
     private RequestAdmission admission;
 
     private ResponseBuffer buffer;
@@ -119,13 +124,15 @@ final class OperationExchange implements RequestOrigin {
 
     private CompletionStage<Operation.ResponseBody> dispatch(Caller caller, Operations.Entry entry, byte[] bytes) {
         call = loop.dispatcher.read(caller, entry, bytes, body.memory());
-        admission = loop.dispatcher.requireAdmission(call, this);
+        admission = loop.dispatcher.requireAdmission(call, this, timeline);
+        parsed = CompletedRequest.Received.of(operation, requestId, call, request::getHeader);
         loop.dispatcher.identify(call, Invocation.of(request::getHeader));
         return visit.permit(call, entry)
                 .thenCompose(permitted -> entry.operation().handle(call));
     }
 
     private void finish(Operation.ResponseBody response, Throwable failure) {
+        timeline.enter(Phase.RESPONSE);
         ContentCoding.Preference accepted = ResponseSender.acceptedBy(request);
         if (failure == null && admission != null && admission.readBytes() > INLINE_READ_MAX_BYTES) {
             respondFromWorker(response, null, accepted);
@@ -177,6 +184,7 @@ final class OperationExchange implements RequestOrigin {
     /** Frees the request at once. The delay keeps a client that retries immediately from using the member. */
     private void rejectLater(ApiError error, ContentCoding.Preference accepted) {
         loop.operationEnds();
+        timeline.enter(Phase.ADMISSION);
         String table = call.table();
         visit.audit(call, requestId, error);
         call = null;
@@ -204,6 +212,7 @@ final class OperationExchange implements RequestOrigin {
 
     /** Sends what has been written. */
     private void deliver(ApiError error, String table) {
+        int responseBytes = buffer.length();
         int status = 200;
         String result = RequestObserver.OK;
         if (error != null) {
@@ -225,7 +234,10 @@ final class OperationExchange implements RequestOrigin {
         buffer.clear();
         long now = System.nanoTime();
         connection.operationEnds(now);
-        loop.observer.responded(operation, table, result, now - startNanos);
+        loop.observer.responded(operation, table, result, timeline.end());
+        if (parsed != null) {
+            loop.observer.completed(parsed.complete(table, result, responseBytes));
+        }
     }
 
     /** Writes the error, or the result if there is none. Returns the error that the client gets, or null. */

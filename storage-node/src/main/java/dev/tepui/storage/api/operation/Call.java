@@ -7,6 +7,7 @@ import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
 import java.util.UUID;
@@ -25,6 +26,7 @@ public final class Call {
     private final byte[] body;
     private final ReadMemoryAllowance allowance;
     private final TableUsageObserver usage;
+    private Timeline timeline = Timeline.NONE;
     private Invocation invocation;
     private BooleanSupplier isDeduplicated;
     /** Null for a request that is not subject to admission. */
@@ -124,6 +126,10 @@ public final class Call {
         return new Attempt(UUID.nameUUIDFromBytes(name.toByteArray()), invocation.attempt(), fence);
     }
 
+    public Timeline timeline() {
+        return timeline;
+    }
+
     /** The sender of the request. */
     public Caller caller() {
         return caller;
@@ -158,8 +164,9 @@ public final class Call {
     }
 
     /** Makes the request's access to items wait for admission. Call before the operation starts. */
-    public RequestAdmission requireAdmission(Admission member, RequestOrigin origin) {
-        admission = new RequestAdmission(member, origin, usage);
+    public RequestAdmission requireAdmission(Admission member, RequestOrigin origin, Timeline time) {
+        timeline = time;
+        admission = new RequestAdmission(member, origin, usage, time);
         return admission;
     }
 
@@ -200,7 +207,7 @@ public final class Call {
     /** Returns a reader on {@code groups} that charges its results to this request's memory. */
     public MeteredReads reads(Groups groups) {
         checkAuthorized();
-        return new MeteredReads(groups, bytes -> {
+        return new MeteredReads(groups.timedBy(timeline), bytes -> {
             allowance.take(bytes);
             if (admission != null) {
                 admission.recordRead(bytes);

@@ -6,7 +6,9 @@ import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.admission.Rejection;
 import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Phase;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +23,7 @@ public final class RequestAdmission {
     private final Admission admission;
     private final RequestOrigin origin;
     private final TableUsageObserver usage;
+    private final Timeline time;
 
     /** Completes when the request may run. Null until the request accesses items. */
     private CompletableFuture<Void> admitted;
@@ -30,7 +33,8 @@ public final class RequestAdmission {
     private boolean wasEvicted;
     private boolean wasThrottled;
 
-    public RequestAdmission(Admission admission, RequestOrigin origin, TableUsageObserver usage) {
+    public RequestAdmission(Admission admission, RequestOrigin origin, TableUsageObserver usage, Timeline time) {
+        this.time = time;
         this.admission = admission;
         this.origin = origin;
         this.usage = usage;
@@ -68,12 +72,14 @@ public final class RequestAdmission {
         if (decided.isDone()) {
             take(demand, decided.join(), turn);
         } else {
+            time.enter(Phase.ADMISSION);
             decided.thenAccept(ticket -> origin.resume(() -> resume(demand, ticket, turn)));
         }
         return turn;
     }
 
     private void resume(TableDemand demand, Ticket ticket, CompletableFuture<Void> turn) {
+        time.enter(Phase.PROCESSING);
         if (ticket.rejection() == null && origin.isDisconnected()) {
             ticket.abandon();
             turn.completeExceptionally(new Groups.OverloadedException(Rejection.DISCONNECTED));

@@ -9,6 +9,7 @@ import dev.tepui.storage.api.operation.TableUsageObserver;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ThrottlingReason;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -67,8 +68,8 @@ public final class Dispatcher {
     }
 
     /** Subjects a parsed request to admission. The caller must end the result. */
-    public RequestAdmission requireAdmission(Call call, RequestOrigin origin) {
-        return call.requireAdmission(admission, origin);
+    public RequestAdmission requireAdmission(Call call, RequestOrigin origin, Timeline time) {
+        return call.requireAdmission(admission, origin, time);
     }
 
     /**

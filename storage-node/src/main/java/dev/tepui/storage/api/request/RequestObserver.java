@@ -20,6 +20,9 @@ public interface RequestObserver {
      */
     void responded(String operation, String table, String result, long nanos);
 
+    /** Called after {@link #responded} for a request that was authenticated and parsed. */
+    default void completed(CompletedRequest request) {}
+
     /** The observer of the capacity that requests consume. */
     default TableUsageObserver usage() {
         return TableUsageObserver.NONE;

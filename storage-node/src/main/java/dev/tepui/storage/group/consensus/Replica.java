@@ -21,11 +21,24 @@ public interface Replica {
     /** The group's id: {@link #CATALOGUE} or 0, 1, … */
     int group();
 
+    /** For how long this replica has known its current leader; 0 if it knows none. */
+    default long leaderAgeNanos() {
+        return Long.MAX_VALUE;
+    }
+
     /** The outcome of a proposed command. */
     sealed interface Outcome {}
 
-    /** Committed by a majority and applied here, as entry {@code index}; {@code reply} is the state machine's. */
-    record Applied(long index, byte[] reply) implements Outcome {}
+    /**
+     * Committed by a majority and applied here, as entry {@code index}; {@code reply} is the state machine's.
+     *
+     * @param quorumWaitNanos the time in which the entry has waited only for other members
+     */
+    record Applied(long index, byte[] reply, long quorumWaitNanos) implements Outcome {
+        public Applied(long index, byte[] reply) {
+            this(index, reply, 0);
+        }
+    }
 
     /** Certainly not in the log and never will be by this attempt; {@code reason} is for logs. */
     record Rejected(String reason) implements Outcome {}

@@ -69,6 +69,8 @@ public enum PoolFeature {
     DEFERRED_MIGRATION_END(14),
     /** The voters of each group compare their data. */
     REPLICA_COMPARISON(14),
+    /** The response to a forwarded request reports where its time was spent. */
+    FORWARDED_TIMES(14),
     /** Transactions and backfills limit the stored items that one log entry copies. */
     BOUNDED_ENTRIES(14);
 

@@ -12,6 +12,7 @@ import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -97,5 +98,10 @@ record IndexAwaitingGroups(Groups groups, Supplier<NodeExtension.Host> host) imp
     @Override
     public long appliedIndex(int group) {
         return groups.appliedIndex(group);
+    }
+
+    @Override
+    public Groups timedBy(Timeline request) {
+        return new IndexAwaitingGroups(groups.timedBy(request), host);
     }
 }

@@ -7,10 +7,13 @@ import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.Request;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.pool.placement.Frame.Status;
+import dev.tepui.storage.task.Phase;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timeline;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -24,6 +27,9 @@ import java.util.function.Function;
  * the leader responds with a leader hint. A request that does not decode is rejected before it can reach a log.
  */
 public final class ForwardedRequests {
+    /** A message that has waited in the socket during a pause is read only shortly after it. */
+    private static final long PAUSE_MARGIN_NANOS = 50_000_000;
+
     private final Router router;
     private final Map<UUID, CompletionStage<Replica.Outcome>> proposals = new ConcurrentHashMap<>();
 
@@ -49,24 +55,40 @@ public final class ForwardedRequests {
         if (message.length < Frame.REQUEST_HEADER_BYTES) {
             return CompletableFuture.failedFuture(new IllegalArgumentException("the request header is truncated"));
         }
+        int group = Frame.group(message);
+        if (!router.poolVersion().supports(PoolFeature.FORWARDED_TIMES)) {
+            return respond(group, message, Timeline.NONE).thenApply(Frame.Response::encode);
+        }
+        Timeline time = new Timeline(router.scheduler()::nowNanos);
+        return respond(group, message, time).thenApply(response -> {
+            long paused = router.scheduler().machine().pausedNanos(time.end() + PAUSE_MARGIN_NANOS);
+            return response.with(ForwardedTimes.of(time, paused, router.leaderAgeNanos(group)))
+                    .encode();
+        });
+    }
+
+    private CompletionStage<Frame.Response> respond(int group, byte[] message, Timeline time) {
         try {
-            int group = Frame.group(message);
             byte[] body = Frame.body(message);
             return switch (MessageKind.of(message)) {
-                case WRITE -> write(group, body, Replica.Applied::reply);
-                case WRITE_INDEXED -> write(group, body, applied -> Frame.indexed(applied.index(), applied.reply()));
+                case WRITE -> write(group, body, time, Replica.Applied::reply);
+                case WRITE_INDEXED ->
+                    write(group, body, time, applied -> Frame.indexed(applied.index(), applied.reply()));
                 case READ_CONSISTENT -> {
                     Read read = ReadCodec.decodeRead(body);
                     yield behindBarrier(
                             group,
-                            ignored -> router.readLocally(group, read)
+                            time,
+                            ignored -> router.readLocally(group, read, time)
                                     .thenApply(reply -> Frame.respond(Status.OK, ReadCodec.encode(reply))));
                 }
-                case READ_EVENTUAL -> readNear(group, ReadCodec.decodeRead(body));
-                case READ_FRESH -> readFresh(group, ReadCodec.decodeRead(Frame.afterIndex(body)), Frame.index(body));
+                case READ_EVENTUAL -> readNear(group, time, ReadCodec.decodeRead(body));
+                case READ_FRESH ->
+                    readFresh(group, time, ReadCodec.decodeRead(Frame.afterIndex(body)), Frame.index(body));
                 case BARRIER ->
                     behindBarrier(
                             group,
+                            time,
                             leader -> CompletableFuture.completedFuture(Frame.respond(
                                     Status.OK, Frame.indexed(router.local().appliedIndex(group), new byte[0]))));
                 default -> rejected("unknown kind of request");
@@ -76,14 +98,15 @@ public final class ForwardedRequests {
         }
     }
 
-    private CompletionStage<byte[]> write(int group, byte[] request, Function<Replica.Applied, byte[]> response) {
+    private CompletionStage<Frame.Response> write(
+            int group, byte[] request, Timeline time, Function<Replica.Applied, byte[]> response) {
         Optional<Replica> replica = router.local().replica(group);
         if (replica.isEmpty() || !replica.get().isLeader()) {
             return notLeader(group, replica);
         }
         // Decoded here, because the state machine must never see an entry that it cannot read.
         Request decoded = CommandCodec.decodeRequest(request);
-        return proposeOnce(replica.get(), decoded, request).handle((outcome, failure) -> {
+        return proposeOnce(replica.get(), decoded, request, time).handle((outcome, failure) -> {
             if (Stages.unwrap(failure) instanceof Groups.OverloadedException) {
                 return Frame.reject(failure);
             }
@@ -102,23 +125,27 @@ public final class ForwardedRequests {
      * A retry shares the outcome of its request's proposal in flight. Senders retry when the log is slow, and further
      * copies would keep it slow. If two attempts race here, the state machine still recognizes the second one.
      */
-    private CompletionStage<Replica.Outcome> proposeOnce(Replica leader, Request request, byte[] encoded) {
+    private CompletionStage<Replica.Outcome> proposeOnce(
+            Replica leader, Request request, byte[] encoded, Timeline time) {
         UUID id = request.id();
         CompletionStage<Replica.Outcome> inFlight = proposals.get(id);
         if (inFlight != null) {
+            time.enter(Phase.REPLICATION);
             return inFlight;
         }
-        CompletionStage<Replica.Outcome> proposal = router.propose(leader, request.command(), encoded);
+        CompletionStage<Replica.Outcome> proposal = router.propose(leader, request.command(), encoded, time);
         proposals.put(id, proposal);
         return proposal.whenComplete((outcome, failure) -> proposals.remove(id));
     }
 
-    private CompletionStage<byte[]> behindBarrier(int group, Function<Replica, CompletionStage<byte[]>> then) {
+    private CompletionStage<Frame.Response> behindBarrier(
+            int group, Timeline time, Function<Replica, CompletionStage<Frame.Response>> then) {
         Optional<Replica> replica = router.local().replica(group);
         if (replica.isEmpty() || !replica.get().isLeader()) {
             return notLeader(group, replica);
         }
         Replica leader = replica.get();
+        time.enter(Phase.REPLICATION);
         return leader.readBarrier().thenCompose(ignored -> then.apply(leader)).exceptionally(failure -> {
             return Stages.unwrap(failure) instanceof NotLeaderException
                     ? Frame.respond(Status.NOT_LEADER, leader.leader().orElse(""))
@@ -126,29 +153,29 @@ public final class ForwardedRequests {
         });
     }
 
-    private CompletionStage<byte[]> readFresh(int group, Read read, long known) {
+    private CompletionStage<Frame.Response> readFresh(int group, Timeline time, Read read, long known) {
         return router.local().serves(group) && router.local().mayMiss(group, read, known)
                 ? notLeader(group, router.local().replica(group))
-                : readNear(group, read);
+                : readNear(group, time, read);
     }
 
-    private CompletionStage<byte[]> readNear(int group, Read read) {
+    private CompletionStage<Frame.Response> readNear(int group, Timeline time, Read read) {
         if (!router.local().serves(group)) {
             return rejected("the member has no replica that has caught up");
         }
-        return router.readLocally(group, read)
+        return router.readLocally(group, read, time)
                 .thenApply(reply -> Frame.respond(Status.OK, ReadCodec.encode(reply)))
                 .exceptionally(Frame::reject);
     }
 
     /** A node without a replica may have had one, and then knows where the group moved. */
-    private CompletionStage<byte[]> notLeader(int group, Optional<Replica> replica) {
+    private CompletionStage<Frame.Response> notLeader(int group, Optional<Replica> replica) {
         String known = router.targets().leader(group);
         String hint = replica.flatMap(Replica::leader).orElse(known == null ? "" : known);
         return CompletableFuture.completedFuture(Frame.respond(Status.NOT_LEADER, hint));
     }
 
-    private static CompletionStage<byte[]> rejected(String reason) {
+    private static CompletionStage<Frame.Response> rejected(String reason) {
         return CompletableFuture.completedFuture(Frame.respond(Status.REJECTED, reason));
     }
 }

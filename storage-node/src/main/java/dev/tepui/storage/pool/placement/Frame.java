@@ -19,11 +19,14 @@ import java.util.Arrays;
  * WRITE_INDEXED  like WRITE; the index of the entry (8) precedes the reply
  * READ_FRESH     like READ_EVENTUAL, with an index (8) before the read; a replica that may lack an acknowledged
  *                write, or an entry applied elsewhere up to that index, responds with NOT_LEADER
+ * since pool version 14:
+ * response: 0x40 + status (1 byte) · ForwardedTimes (24) · body
  * </pre>
  */
 final class Frame {
     static final int REQUEST_HEADER_BYTES = 5;
 
+    private static final int HAS_TIMES = 0x40;
     private static final String OVERLOADED = "overloaded: ";
 
     /** The status of a response. */
@@ -45,8 +48,21 @@ final class Frame {
         case UNKNOWN -> 3;
     });
 
-    /** A parsed response. */
-    record Response(Status status, byte[] body) {
+    /** @param times null before pool version 14 */
+    record Response(Status status, byte[] body, ForwardedTimes times) {
+        Response with(ForwardedTimes reported) {
+            return new Response(status, body, reported);
+        }
+
+        byte[] encode() {
+            int code = STATUSES.code(status);
+            ByteBuffer header = times == null
+                    ? ByteBuffer.allocate(1 + body.length).put((byte) code)
+                    : times.put(ByteBuffer.allocate(1 + ForwardedTimes.BYTES + body.length)
+                            .put((byte) (HAS_TIMES | code)));
+            return header.put(body).array();
+        }
+
         String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
@@ -102,19 +118,16 @@ final class Frame {
         return Arrays.copyOfRange(body, Long.BYTES, body.length);
     }
 
-    static byte[] respond(Status status, byte[] body) {
-        return ByteBuffer.allocate(1 + body.length)
-                .put((byte) STATUSES.code(status))
-                .put(body)
-                .array();
+    static Response respond(Status status, byte[] body) {
+        return new Response(status, body, null);
     }
 
-    static byte[] respond(Status status, String text) {
+    static Response respond(Status status, String text) {
         return respond(status, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The response to a request that has failed without any effect. */
-    static byte[] reject(Throwable failure) {
+    static Response reject(Throwable failure) {
         Throwable cause = Stages.unwrap(failure);
         return respond(
                 Status.REJECTED,
@@ -125,10 +138,15 @@ final class Frame {
 
     /** Throws IllegalArgumentException for bytes that no node of this version sends. */
     static Response parseResponse(byte[] bytes) {
-        Status status = bytes.length == 0 ? null : STATUSES.find(bytes[0]);
+        boolean hasTimes = bytes.length > 0 && (bytes[0] & HAS_TIMES) != 0;
+        int header = hasTimes ? 1 + ForwardedTimes.BYTES : 1;
+        Status status = bytes.length < header ? null : STATUSES.find(bytes[0] & ~HAS_TIMES);
         if (status == null) {
             throw new IllegalArgumentException("malformed response");
         }
-        return new Response(status, Arrays.copyOfRange(bytes, 1, bytes.length));
+        return new Response(
+                status,
+                Arrays.copyOfRange(bytes, header, bytes.length),
+                hasTimes ? ForwardedTimes.get(ByteBuffer.wrap(bytes).position(1)) : null);
     }
 }

@@ -5,6 +5,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.task.Timeline;
 
 /**
  * An eventually consistent read that is sent to the leader because the local replica's log shows, or may contain, an
@@ -15,8 +16,8 @@ final class FreshRead extends RoutedCall<ReadReply> {
     private final Read read;
     private final FreshnessWait wait;
 
-    FreshRead(Router router, int group, Read read, long deadlineMillis) {
-        super(router, group, deadlineMillis);
+    FreshRead(Router router, int group, Read read, long deadlineMillis, Timeline time) {
+        super(router, group, deadlineMillis, time);
         this.read = read;
         wait = new FreshnessWait(router, group);
     }
@@ -38,7 +39,7 @@ final class FreshRead extends RoutedCall<ReadReply> {
     private void ask(String leader) {
         router.messenger()
                 .send(leader, wait.request(ReadCodec.encode(read), false), FreshnessWait.LEADER_TIMEOUT)
-                .thenApply(Frame::parseResponse)
+                .thenApply(bytes -> parse(leader, bytes))
                 .thenAccept(response -> {
                     if (response.status() == Frame.Status.OK) {
                         complete(ReadCodec.decodeReadReply(response.body()));
@@ -53,7 +54,7 @@ final class FreshRead extends RoutedCall<ReadReply> {
     }
 
     private void readHere() {
-        router.readLocally(group, read).whenComplete((reply, failure) -> {
+        router.readLocally(group, read, time).whenComplete((reply, failure) -> {
             if (failure == null) {
                 complete(reply);
             } else {

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.pool.admission.Rejection;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -19,6 +20,11 @@ import java.util.function.Supplier;
 public interface Groups {
     /** Returns the groups' hash ranges as known to this node. */
     GroupLayout layout();
+
+    /** Returns a view that records the phases of its reads and writes in the timeline of a request. */
+    default Groups timedBy(Timeline request) {
+        return this;
+    }
 
     /** Number of data groups. */
     default int count() {

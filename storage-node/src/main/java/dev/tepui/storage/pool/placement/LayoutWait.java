@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.task.Timeline;
 
 /** Waits until the local catalogue replica has a new group layout, which happens shortly after a split. */
 final class LayoutWait extends RoutedCall<GroupLayout> {
@@ -10,7 +11,7 @@ final class LayoutWait extends RoutedCall<GroupLayout> {
     private final GroupLayout seen;
 
     LayoutWait(Router router, GroupLayout seen) {
-        super(router, Replica.CATALOGUE);
+        super(router, Replica.CATALOGUE, Timeline.NONE);
         this.seen = seen;
     }
 

@@ -3,6 +3,8 @@ package dev.tepui.storage.pool.placement;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.Phase;
+import dev.tepui.storage.task.Timeline;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -22,8 +24,8 @@ final class LeaderCall<T> extends RoutedCall<T> {
 
     private final LeaderQuery<T> question;
 
-    LeaderCall(Router router, int group, LeaderQuery<T> question, long deadlineMillis) {
-        super(router, group, deadlineMillis);
+    LeaderCall(Router router, int group, LeaderQuery<T> question, long deadlineMillis, Timeline time) {
+        super(router, group, deadlineMillis, time);
         this.question = question;
     }
 
@@ -31,6 +33,7 @@ final class LeaderCall<T> extends RoutedCall<T> {
     void attempt(int number) {
         Optional<Replica> local = router.localLeader(group);
         if (local.isPresent()) {
+            time.enter(Phase.REPLICATION);
             question.local().apply(local.get()).whenComplete((value, failure) -> {
                 if (failure == null) {
                     complete(value);
@@ -60,7 +63,7 @@ final class LeaderCall<T> extends RoutedCall<T> {
             return;
         }
         try {
-            Frame.Response response = Frame.parseResponse(bytes);
+            Frame.Response response = parse(target, bytes);
             switch (response.status()) {
                 case OK -> {
                     router.targets().learnLeader(group, target);

@@ -9,6 +9,8 @@ import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Demand;
 import dev.tepui.storage.pool.admission.Gate;
+import dev.tepui.storage.task.Phase;
+import dev.tepui.storage.task.Timeline;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,11 +48,12 @@ final class LocalExecution {
     }
 
     /** Proposes an encoded request, which contains the command. */
-    CompletionStage<Replica.Outcome> propose(Replica leader, Command command, byte[] request) {
+    CompletionStage<Replica.Outcome> propose(Replica leader, Command command, byte[] request, Timeline time) {
         Demand demand = demandOf(command, request.length);
         if (demand == null) {
-            return leader.propose(request);
+            return proposeNow(leader, request, time);
         }
+        time.enter(Phase.ADMISSION);
         long itemBytes = 0;
         for (Command.OfItem write : admittedWrites(command)) {
             itemBytes += parts.local()
@@ -63,12 +66,27 @@ final class LocalExecution {
                 () -> admitted(
                         Gate.PROPOSALS,
                         demand,
-                        () -> leader.propose(request),
+                        () -> proposeNow(leader, request, time),
                         outcome -> outcome instanceof Replica.Applied ? 0 : -1));
     }
 
+    private static CompletionStage<Replica.Outcome> proposeNow(Replica leader, byte[] request, Timeline time) {
+        // A call can time out before its proposal ends.
+        time.enter(Phase.REPLICATION);
+        return time.branch(own -> {
+            own.enter(Phase.REPLICATION);
+            return leader.propose(request).thenApply(outcome -> {
+                if (outcome instanceof Replica.Applied applied) {
+                    own.reassignExcess(applied.quorumWaitNanos(), Phase.DISK);
+                }
+                return outcome;
+            });
+        });
+    }
+
     /** Reads the local state: inline if the data is in memory, otherwise on a worker. */
-    CompletionStage<ReadReply> read(int group, Read read) {
+    CompletionStage<ReadReply> read(int group, Read read, Timeline time) {
+        time.enter(Phase.DISK);
         try {
             ReadReply reply = read instanceof Read.GetItem get ? parts.local().readFromMemory(group, get) : null;
             if (reply != null) {
@@ -77,13 +95,15 @@ final class LocalExecution {
         } catch (RuntimeException failure) {
             return CompletableFuture.failedFuture(readFailure(failure));
         }
+        time.enter(Phase.ADMISSION);
         Demand demand = demandOf(read);
         return demand == null
-                ? readOnWorker(group, read)
-                : admitted(Gate.READERS, demand, () -> readOnWorker(group, read), Costs::bytesOf);
+                ? readOnWorker(group, read, time)
+                : admitted(Gate.READERS, demand, () -> readOnWorker(group, read, time), Costs::bytesOf);
     }
 
-    private CompletionStage<ReadReply> readOnWorker(int group, Read read) {
+    private CompletionStage<ReadReply> readOnWorker(int group, Read read, Timeline time) {
+        time.enter(Phase.DISK);
         if (isAbandoned(group)) {
             return CompletableFuture.failedFuture(diskFailure());
         }

@@ -4,6 +4,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.task.Timeline;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,8 +23,8 @@ final class NearRead extends RoutedCall<ReadReply> {
 
     private volatile boolean acceptsStale;
 
-    NearRead(Router router, int group, Read read, long deadlineMillis) {
-        super(router, group, deadlineMillis);
+    NearRead(Router router, int group, Read read, long deadlineMillis, Timeline time) {
+        super(router, group, deadlineMillis, time);
         this.read = read;
         bytes = ReadCodec.encode(read);
         wait = new FreshnessWait(router, group);
@@ -33,7 +34,7 @@ final class NearRead extends RoutedCall<ReadReply> {
     void attempt(int number) {
         if (router.local().serves(group)) {
             // The local replica has caught up since the read arrived.
-            router.readLocally(group, read).whenComplete((reply, failure) -> {
+            router.readLocally(group, read, time).whenComplete((reply, failure) -> {
                 if (failure == null) {
                     complete(reply);
                 } else {
@@ -69,7 +70,7 @@ final class NearRead extends RoutedCall<ReadReply> {
                 return;
             }
             try {
-                onResponse(target, Frame.parseResponse(responded), othersLeft);
+                onResponse(target, parse(target, responded), othersLeft);
             } catch (IllegalArgumentException garbage) {
                 retry(othersLeft, target + ": " + garbage.getMessage());
             }

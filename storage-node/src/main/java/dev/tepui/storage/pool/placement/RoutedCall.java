@@ -2,7 +2,9 @@ package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.task.Phase;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,6 +18,7 @@ abstract class RoutedCall<T> {
 
     final Router router;
     final long deadlineMillis;
+    final Timeline time;
 
     /** The target group, which changes when the item has moved. Attempts are sequential. */
     volatile int group;
@@ -36,11 +39,12 @@ abstract class RoutedCall<T> {
     /** Aborted. No further attempt starts, so that the reported outcome stays true. */
     private boolean closed;
 
-    RoutedCall(Router router, int group) {
-        this(router, group, router.deadlineMillis());
+    RoutedCall(Router router, int group, Timeline time) {
+        this(router, group, router.deadlineMillis(), time);
     }
 
-    RoutedCall(Router router, int group, long deadlineMillis) {
+    RoutedCall(Router router, int group, long deadlineMillis, Timeline time) {
+        this.time = time;
         this.router = router;
         this.group = group;
         this.deadlineMillis = deadlineMillis;
@@ -67,6 +71,15 @@ abstract class RoutedCall<T> {
         return lastAsked;
     }
 
+    /** Parses a member's response, and records its times. Throws IllegalArgumentException. */
+    final Frame.Response parse(String member, byte[] bytes) {
+        Frame.Response response = Frame.parseResponse(bytes);
+        if (response.times() != null) {
+            response.times().addTo(time, member);
+        }
+        return response;
+    }
+
     /** Starts the next attempt, unless the call has ended. */
     final void run() {
         int number;
@@ -84,7 +97,11 @@ abstract class RoutedCall<T> {
             abort("no response after " + number + " attempts");
             return;
         }
+        time.enter(Phase.FORWARDING);
         try {
+            if (number > 0) {
+                time.recordLeaderAge(router.leaderAgeNanos(group));
+            }
             attempt(number);
         } catch (RuntimeException unexpected) {
             // A port threw although its contract forbids it, so its earlier effects are unknown.
@@ -168,6 +185,7 @@ abstract class RoutedCall<T> {
             run();
             return;
         }
+        time.enter(Phase.FORWARDING);
         long pause;
         synchronized (this) {
             pause = router.backoffMillis(attempts);

@@ -14,6 +14,7 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.Timeline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -108,7 +109,11 @@ public final class Router implements Groups {
 
     @Override
     public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
-        Supplier<CompletionStage<Reply>> write = () -> start(new WriteCall(this, group, command, attemptOrNull));
+        return write(group, command, attemptOrNull, Timeline.NONE);
+    }
+
+    CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull, Timeline time) {
+        Supplier<CompletionStage<Reply>> write = () -> start(new WriteCall(this, group, command, attemptOrNull, time));
         return command instanceof Command.ChangeIndex change
                 ? backlog.submitIndexChange(group, change, write)
                 : write.get();
@@ -116,24 +121,35 @@ public final class Router implements Groups {
 
     @Override
     public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
+        return read(group, read, consistent, Timeline.NONE);
+    }
+
+    @Override
+    public Groups timedBy(Timeline request) {
+        return new TimedGroups(this, request);
+    }
+
+    CompletionStage<ReadReply> read(int group, Read read, boolean consistent, Timeline time) {
         return read instanceof Read.GetItem get
-                ? read(group, get, consistent, deadlineMillis())
-                : respond(group, read, consistent, deadlineMillis());
+                ? read(group, get, consistent, deadlineMillis(), time)
+                : respond(group, read, consistent, deadlineMillis(), time);
     }
 
     /** Reads one item from the group that owns it. A group redirects only to newer groups, so this terminates. */
-    private CompletionStage<ReadReply> read(int group, Read.GetItem read, boolean consistent, long deadlineMillis) {
+    private CompletionStage<ReadReply> read(
+            int group, Read.GetItem read, boolean consistent, long deadlineMillis, Timeline time) {
         CompletableFuture<ReadReply> response =
-                respond(group, read, consistent, deadlineMillis).toCompletableFuture();
+                respond(group, read, consistent, deadlineMillis, time).toCompletableFuture();
         if (response.state() == Future.State.SUCCESS && !(response.resultNow() instanceof ReadReply.Moved)) {
             return response;
         }
         return response.thenCompose(reply -> reply instanceof ReadReply.Moved(int owner)
-                ? read(owner, read, consistent, deadlineMillis)
+                ? read(owner, read, consistent, deadlineMillis, time)
                 : CompletableFuture.completedFuture(reply));
     }
 
-    private CompletionStage<ReadReply> respond(int group, Read read, boolean consistent, long deadlineMillis) {
+    private CompletionStage<ReadReply> respond(
+            int group, Read read, boolean consistent, long deadlineMillis, Timeline time) {
         if (consistent) {
             return start(new LeaderCall<>(
                     this,
@@ -141,21 +157,22 @@ public final class Router implements Groups {
                     new LeaderCall.LeaderQuery<>(
                             MessageKind.READ_CONSISTENT,
                             ReadCodec.encode(read),
-                            leader -> leader.readBarrier().thenCompose(ignored -> readLocally(group, read)),
+                            leader -> leader.readBarrier().thenCompose(ignored -> readLocally(group, read, time)),
                             ReadCodec::decodeReadReply),
-                    deadlineMillis));
+                    deadlineMillis,
+                    time));
         }
         if (!parts.local().serves(group)) {
-            return start(new NearRead(this, group, read, deadlineMillis));
+            return start(new NearRead(this, group, read, deadlineMillis, time));
         }
         CompletionStage<ReadReply> response = parts.local().mayMiss(group, read, targets.index(group))
-                ? start(new FreshRead(this, group, read, deadlineMillis))
-                        .exceptionallyCompose(busy -> readLocally(group, read))
-                : readLocally(group, read);
+                ? start(new FreshRead(this, group, read, deadlineMillis, time))
+                        .exceptionallyCompose(busy -> readLocally(group, read, time))
+                : readLocally(group, read, time);
         // The local replica may be removed during the read; other members then have the group.
         return response.exceptionallyCompose(failure -> parts.local().serves(group)
                 ? CompletableFuture.failedFuture(failure)
-                : start(new NearRead(this, group, read, deadlineMillis)));
+                : start(new NearRead(this, group, read, deadlineMillis, time)));
     }
 
     /**
@@ -172,7 +189,8 @@ public final class Router implements Groups {
                         leader -> leader.readBarrier()
                                 .thenApply(ignored -> parts.local().appliedIndex(group)),
                         Frame::index),
-                deadlineMillis()));
+                deadlineMillis(),
+                Timeline.NONE));
     }
 
     /** Returns the number of client requests in flight. */
@@ -197,13 +215,13 @@ public final class Router implements Groups {
     }
 
     /** Reads the local state: inline if the data is in memory, otherwise on a worker. */
-    CompletionStage<ReadReply> readLocally(int group, Read read) {
-        return execution.read(group, read);
+    CompletionStage<ReadReply> readLocally(int group, Read read, Timeline time) {
+        return execution.read(group, read, time);
     }
 
     /** Proposes a request to a local leader. Fails with {@link OverloadedException} if it is not admitted. */
-    CompletionStage<Replica.Outcome> propose(Replica leader, Command command, byte[] request) {
-        return execution.propose(leader, command, request);
+    CompletionStage<Replica.Outcome> propose(Replica leader, Command command, byte[] request, Timeline time) {
+        return execution.propose(leader, command, request, time);
     }
 
     private <T> CompletionStage<T> start(RoutedCall<T> call) {
@@ -237,6 +255,10 @@ public final class Router implements Groups {
         if (closed) {
             deadlines.close();
         }
+    }
+
+    long leaderAgeNanos(int group) {
+        return parts.local().replica(group).map(Replica::leaderAgeNanos).orElse(Long.MAX_VALUE);
     }
 
     Optional<Replica> localLeader(int group) {

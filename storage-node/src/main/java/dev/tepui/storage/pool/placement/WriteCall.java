@@ -10,6 +10,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timeline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -28,8 +29,8 @@ final class WriteCall extends RoutedCall<Reply> {
     private final Attempt client;
     private volatile byte[] request;
 
-    WriteCall(Router router, int group, Command command, Attempt clientOrNull) {
-        super(router, group);
+    WriteCall(Router router, int group, Command command, Attempt clientOrNull, Timeline time) {
+        super(router, group, time);
         this.command = command;
         this.client = clientOrNull;
         this.request = newRequest(router.baseIndex(group));
@@ -48,7 +49,7 @@ final class WriteCall extends RoutedCall<Reply> {
     void attempt(int number) {
         Optional<Replica> local = router.localLeader(group);
         if (local.isPresent()) {
-            router.propose(local.get(), command, request).whenComplete((outcome, failure) -> {
+            router.propose(local.get(), command, request, time).whenComplete((outcome, failure) -> {
                 if (Stages.unwrap(failure) instanceof Groups.OverloadedException) {
                     retryUnlessOverloaded(false, THIS_MEMBER, failure);
                     return;
@@ -98,7 +99,7 @@ final class WriteCall extends RoutedCall<Reply> {
         Frame.Response response;
         byte[] reply;
         try {
-            response = Frame.parseResponse(bytes);
+            response = parse(target, bytes);
             reply = indexed && response.status() == Frame.Status.OK ? learnIndex(response.body()) : response.body();
         } catch (IllegalArgumentException garbage) {
             retryUncertain(target + ": " + garbage.getMessage());

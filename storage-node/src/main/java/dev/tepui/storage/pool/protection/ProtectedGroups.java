@@ -7,6 +7,7 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -90,5 +91,10 @@ public final class ProtectedGroups implements Groups {
     @Override
     public long appliedIndex(int group) {
         return groups.appliedIndex(group);
+    }
+
+    @Override
+    public Groups timedBy(Timeline request) {
+        return new ProtectedGroups(groups.timedBy(request), tooLow, tooManyVectors);
     }
 }

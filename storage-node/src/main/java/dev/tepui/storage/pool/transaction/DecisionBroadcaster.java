@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Timeline;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -28,8 +29,16 @@ public final class DecisionBroadcaster {
 
     /** {@code scheduler} times the deletion of decisions. */
     public DecisionBroadcaster(Groups groups, Scheduler scheduler) {
+        this(groups, new DeferredWrites<>(groups, scheduler, FORGET_AFTER_MILLIS, Command.ForgetTransactions::new));
+    }
+
+    private DecisionBroadcaster(Groups groups, DeferredWrites<UUID> forgetting) {
         this.groups = groups;
-        this.forgetting = new DeferredWrites<>(groups, scheduler, FORGET_AFTER_MILLIS, Command.ForgetTransactions::new);
+        this.forgetting = forgetting;
+    }
+
+    DecisionBroadcaster timedBy(Timeline request) {
+        return new DecisionBroadcaster(groups.timedBy(request), forgetting);
     }
 
     /**

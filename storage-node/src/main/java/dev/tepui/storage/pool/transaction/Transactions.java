@@ -8,6 +8,7 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.transaction.WriteTransaction.AttemptResult;
+import dev.tepui.storage.task.Timeline;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -63,6 +64,12 @@ public final class Transactions {
      * @param digest a digest of the request, to compare with other requests with the same token; null without a token
      */
     public CompletionStage<WriteOutcome> write(List<Command.OfItem> actions, String token, Bytes digest) {
+        return write(actions, token, digest, Timeline.NONE);
+    }
+
+    /** The same for a request with a timeline. */
+    public CompletionStage<WriteOutcome> write(
+            List<Command.OfItem> actions, String token, Bytes digest, Timeline time) {
         Transaction.Token known = null;
         if (token != null) {
             OptionalLong now = parts.poolMillis().get();
@@ -72,7 +79,7 @@ public final class Transactions {
             }
             known = new Transaction.Token(storedTokens.apply(token), digest, now.getAsLong());
         }
-        WriteTransaction transaction = new WriteTransaction(tools, actions, known);
+        WriteTransaction transaction = new WriteTransaction(tools.timedBy(time), actions, known);
         return execute(transaction, parts.retries().untilMillis()).thenCompose(AttemptResult::result);
     }
 

@@ -18,6 +18,7 @@ import dev.tepui.storage.pool.transaction.WriteOutcome.Committed;
 import dev.tepui.storage.pool.transaction.WriteOutcome.Repeated;
 import dev.tepui.storage.pool.transaction.WriteOutcome.TokenRejected;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timeline;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,10 @@ final class WriteTransaction {
         static Dependencies of(Groups groups, Scheduler scheduler, Supplier<UUID> ids, PoolVersion poolVersion) {
             TokenClaims claims = new TokenClaims(groups, scheduler, poolVersion);
             return new Dependencies(groups, new DecisionBroadcaster(groups, scheduler), claims, ids);
+        }
+
+        Dependencies timedBy(Timeline request) {
+            return new Dependencies(groups.timedBy(request), decisions.timedBy(request), claims, ids);
         }
     }
 

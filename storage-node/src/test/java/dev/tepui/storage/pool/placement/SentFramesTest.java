@@ -8,6 +8,7 @@ import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.stored.SentMessages;
 import dev.tepui.storage.stored.SentMessages.Exchange;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class SentFramesTest {
 
         Frame.Response response = Frame.parseResponse(exchange.response());
         byte[] responded = response.status() == Frame.Status.OK ? respondAgain(kind, response.body()) : response.body();
-        assertThat(Frame.respond(response.status(), responded)).isEqualTo(exchange.response());
+        assertThat(Frame.respond(response.status(), responded).encode()).isEqualTo(exchange.response());
     }
 
     private static byte[] again(MessageKind kind, byte[] body) {
@@ -56,5 +57,17 @@ class SentFramesTest {
         assertThat(kinds)
                 .containsExactlyInAnyOrder(
                         MessageKind.WRITE, MessageKind.READ_CONSISTENT, MessageKind.READ_EVENTUAL, MessageKind.BARRIER);
+    }
+
+    @Test
+    void shouldKeepTheLayoutOfReportedTimes() {
+        byte[] frame = HexFormat.of().parseHex("4200000001000000020000000300000004000000050000000678");
+
+        Frame.Response response = Frame.parseResponse(frame);
+
+        assertThat(response.status()).isEqualTo(Frame.Status.REJECTED);
+        assertThat(response.times()).isEqualTo(new ForwardedTimes(1, 2, 3, 4, 5, 6));
+        assertThat(response.text()).isEqualTo("x");
+        assertThat(response.encode()).isEqualTo(frame);
     }
 }

@@ -19,6 +19,7 @@ import dev.tepui.storage.node.Listeners;
 import dev.tepui.storage.node.admin.AdminCall;
 import dev.tepui.storage.node.admin.AdminResponse;
 import dev.tepui.storage.pool.admission.Ticket;
+import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.MultiMap;
@@ -49,7 +50,9 @@ final class SimulatedListeners implements Listeners {
         return CompletableFuture.completedFuture(json.getBytes(StandardCharsets.UTF_8))
                 .thenCompose(body -> {
                     Call call = api.dispatcher().read(check.authenticate(body), entry, body, memory);
-                    RequestAdmission admission = api.dispatcher().requireAdmission(call, RequestOrigin.REMOTE);
+                    RequestAdmission admission = api.dispatcher()
+                            .requireAdmission(
+                                    call, RequestOrigin.REMOTE, new Timeline(endpoints.scheduler()::nowNanos));
                     api.dispatcher().identify(call, invocation);
                     return check.permit(call, entry)
                             .thenCompose(permitted -> entry.operation().handle(call))

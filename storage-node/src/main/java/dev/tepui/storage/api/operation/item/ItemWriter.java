@@ -142,7 +142,7 @@ public record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conf
         ItemKey key = command.write().key();
         Attempt attempt = call.attempt(key);
         return conflicts.run(
-                () -> groups.write(groups.groupOf(key.hash()), command, attempt),
+                () -> groups.timedBy(call.timeline()).write(groups.groupOf(key.hash()), command, attempt),
                 Reply.TransactionConflict.class::isInstance);
     }
 
@@ -181,6 +181,6 @@ public record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conf
     }
 
     private CompletionStage<List<Batch.Outcome<Reply>>> writeAll(Call call, List<Command.OfItem> commands) {
-        return new GroupedWrites(groups, call.attempt("items"), commands).run(conflicts);
+        return new GroupedWrites(groups.timedBy(call.timeline()), call.attempt("items"), commands).run(conflicts);
     }
 }

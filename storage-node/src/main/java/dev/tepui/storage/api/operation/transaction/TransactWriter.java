@@ -96,7 +96,7 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
         WriteAdmission admission = new WriteAdmission(call, groups, 2);
         return admission
                 .beginAll(tablesOf, commands)
-                .thenCompose(begun -> transactions.write(commands, wanted.token(), wanted.digest()))
+                .thenCompose(begun -> transactions.write(commands, wanted.token(), wanted.digest(), call.timeline()))
                 .thenCompose(outcome -> switch (outcome) {
                     case WriteOutcome.Committed(var writes) -> {
                         for (int i = 0; i < writes.size(); i++) {

@@ -15,6 +15,7 @@ import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.StoreException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -50,9 +51,16 @@ final class GroupLogStorage implements LogStorage {
      */
     private volatile LogEntry lastAppended;
 
+    private volatile LongConsumer appendListener = lastIndex -> {};
+
     GroupLogStorage(LogStore store, int group) {
         this.store = store;
         this.group = group;
+    }
+
+    /** Sets the listener that receives the last index of each durable append. */
+    void onAppend(LongConsumer listener) {
+        appendListener = listener;
     }
 
     @Override
@@ -156,6 +164,9 @@ final class GroupLogStorage implements LogStorage {
         long last = entries.isEmpty() ? UNCHANGED : entries.getLast().getId().getIndex();
         boolean written = tryPut("append", last, entries);
         lastAppended = written && !entries.isEmpty() ? entries.getLast() : null;
+        if (lastAppended != null) {
+            appendListener.accept(last);
+        }
         return written ? entries.size() : 0;
     }
 

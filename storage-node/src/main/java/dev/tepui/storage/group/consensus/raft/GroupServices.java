@@ -68,6 +68,9 @@ final class GroupServices extends DefaultJRaftServiceFactory {
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions raftOptions) {
         log = logs.open(store, group, raftOptions);
+        if (log instanceof GroupLogStorage own) {
+            own.onAppend(lastIndex -> sources.machine().waits().recordAppend(lastIndex, System.nanoTime()));
+        }
         return log;
     }
 

@@ -70,12 +70,12 @@ final class JRaftStateMachine extends StateMachineAdapter {
     private final StateMachine delegate;
     private final Executor storageThreads;
     private final Listener listener;
+    private final QuorumWaits waits = new QuorumWaits();
     /** Exports being written or sent: while there is one, the log must not be purged. */
     private final AtomicInteger exports = new AtomicInteger();
 
     private volatile long appliedSinceSave;
     private volatile long bytesSinceSave;
-    private volatile long applyingNanos;
     private volatile long leaderChanges;
     private long leaderTerm;
     private volatile long ledTerm;
@@ -119,7 +119,11 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     /** See {@link dev.tepui.storage.group.consensus.Replica#applyingNanos}. */
     long applyingNanos() {
-        return applyingNanos;
+        return waits.applyingNanos();
+    }
+
+    QuorumWaits waits() {
+        return waits;
     }
 
     /** The number of terms with a leader that this replica has seen, not counting the first one after its start. */
@@ -247,14 +251,15 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     private synchronized boolean apply(List<StateMachine.Entry> entries, List<Closure> waiting) {
 
-        long began = System.nanoTime();
+        waits.beginBatch(System.nanoTime());
         try {
             delegate.applyAll(entries, (reply, offset) -> {
                 if (waiting.get(offset) instanceof Proposal proposal) {
-                    proposal.applied(entries.get(offset).index(), reply);
+                    long index = entries.get(offset).index();
+                    proposal.applied(index, reply, waits.nanosOf(index));
                 }
             });
-            applyingNanos += System.nanoTime() - began;
+            waits.endBatch(delegate.applied().index(), System.nanoTime());
         } catch (RuntimeException | Error e) {
             LOG.error(
                     "cannot apply Raft log entries; stopping the replica group={} firstIndex={}",

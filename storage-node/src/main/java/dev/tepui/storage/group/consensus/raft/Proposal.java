@@ -25,15 +25,15 @@ final class Proposal extends CompletableFuture<Replica.Outcome> implements Closu
     private final AtomicReference<byte[]> reply = new AtomicReference<>();
 
     /** Completes with the command's log index. Only {@link #withReply} has the state machine's reply. */
-    void applied(long index, byte[] result) {
+    void applied(long index, byte[] result, long quorumWaitNanos) {
         reply.set(result);
-        complete(new Replica.Applied(index, null));
+        complete(new Replica.Applied(index, null, quorumWaitNanos));
     }
 
     /** Returns the complete outcome. Call it once. */
     CompletableFuture<Replica.Outcome> withReply() {
         return thenApply(outcome -> outcome instanceof Replica.Applied applied
-                ? new Replica.Applied(applied.index(), reply.getAndSet(null))
+                ? new Replica.Applied(applied.index(), reply.getAndSet(null), applied.quorumWaitNanos())
                 : outcome);
     }
 

@@ -57,6 +57,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     private volatile long term;
     private volatile boolean stopped;
+    private volatile long leaderSinceNanos = System.nanoTime();
     private JRaftStateMachine machine;
     private LatencyHistogram commitLatency;
 
@@ -234,6 +235,11 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     }
 
     @Override
+    public long leaderAgeNanos() {
+        return leadTerm == 0 && leader().isEmpty() ? 0 : System.nanoTime() - leaderSinceNanos;
+    }
+
+    @Override
     public long applyingNanos() {
         return machine.applyingNanos();
     }
@@ -356,6 +362,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     @Override
     public void onLead(long newTerm) {
+        leaderSinceNanos = System.nanoTime();
         term = newTerm;
         leadTerm = newTerm;
         batches.restart();
@@ -376,6 +383,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     @Override
     public void onFollow(long newTerm) {
+        leaderSinceNanos = System.nanoTime();
         term = newTerm;
         leadTerm = 0;
         leadershipTransfers.forEach(transferLeadership -> transferLeadership.complete(null));

@@ -31,13 +31,13 @@ class ProposalBatchesTest {
         }
         assertThat(sent).containsExactly(0);
 
-        proposals.get(0).applied(7, NOTHING);
+        proposals.get(0).applied(7, NOTHING, 0);
         assertThat(sent).containsExactly(0, 1, 2, 3);
 
         propose(4);
         assertThat(sent).hasSize(4);
 
-        proposals.get(1).applied(8, NOTHING);
+        proposals.get(1).applied(8, NOTHING, 0);
         assertThat(sent).containsExactly(0, 1, 2, 3, 4);
     }
 
@@ -49,7 +49,7 @@ class ProposalBatchesTest {
         }
         assertThat(sent).hasSize(1 + full);
 
-        proposals.get(0).applied(7, NOTHING);
+        proposals.get(0).applied(7, NOTHING, 0);
         assertThat(sent).hasSize(1 + 2 * full).isSorted();
     }
 
@@ -69,7 +69,7 @@ class ProposalBatchesTest {
         batches.restart();
         assertThat(sent).containsExactly(0, 1);
 
-        proposals.get(0).applied(7, NOTHING);
+        proposals.get(0).applied(7, NOTHING, 0);
         propose(2);
         assertThat(sent).containsExactly(0, 1);
     }

@@ -41,7 +41,7 @@ class ProposalTest {
     @Test
     void shouldNotChangeAnOutcome() {
         Proposal proposal = new Proposal();
-        proposal.applied(1, new byte[] {1});
+        proposal.applied(1, new byte[] {1}, 0);
         proposal.run(new Status(RaftError.EPERM, "Is not leader."));
         assertThat(proposal.join()).isInstanceOf(Replica.Applied.class);
     }

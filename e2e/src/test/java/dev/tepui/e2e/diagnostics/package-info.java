@@ -1,0 +1,2 @@
+/** Tests the slow-request log and the traces of real members. */
+package dev.tepui.e2e.diagnostics;
