@@ -26,6 +26,7 @@ import picocli.CommandLine.TypeConversionException;
             StatusCommand.class,
             ConnectCommand.class,
             TopCommand.class,
+            SlowCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             MigrateCommand.class,

@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.kubernetes.PortForward;
+import dev.tepui.cli.kubernetes.SlowRequestReader;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.view.ObservedPool;
 import dev.tepui.cli.view.PoolScreen;
 import dev.tepui.cli.view.PoolView;
+import dev.tepui.cli.view.SlowRequest;
+import dev.tepui.cli.view.SlowRequestsScreen;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.ContainerResource;
@@ -18,6 +21,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,12 +75,21 @@ public final class BundleCollector {
         addResources("resources/", path("/apis/policy/v1", namespace, "poddisruptionbudgets"), pool);
         addResources("resources/", path("/apis/networking.k8s.io/v1", namespace, "networkpolicies"), pool);
         addEvents("events.yaml", namespace);
+        bundle.addText("slow-requests.txt", () -> slowRequests(observed.pods()));
         for (Pod member : observed.pods()) {
             String directory = "members/" + Names.of(member) + "/";
             addLogs(directory, member, Names.MEMBER_CONTAINER);
             bundle.addText(directory + "metrics.txt", () -> PortForward.metrics(cluster, member));
             bundle.addText(directory + "threads.txt", () -> threadDump(member, Names.MEMBER_CONTAINER));
         }
+    }
+
+    private String slowRequests(List<Pod> members) {
+        List<String> lines = new ArrayList<>();
+        List<SlowRequest> records = SlowRequestReader.read(cluster, members, Duration.ofDays(1), lines::add);
+        lines.add(SlowRequestsScreen.of(records));
+        records.forEach(request -> lines.add(request.time() + " " + request.member() + " " + request.facts()));
+        return String.join("\n", lines);
     }
 
     /** Adds the operator's Deployment, pods, events and logs. */

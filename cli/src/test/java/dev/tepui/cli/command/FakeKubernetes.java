@@ -28,6 +28,7 @@ final class FakeKubernetes implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, ObjectNode> resources = new ConcurrentHashMap<>();
     private final List<String> writes = new CopyOnWriteArrayList<>();
+    private final Map<String, String> logs = new ConcurrentHashMap<>();
     private volatile boolean operatorRuns = true;
 
     FakeKubernetes() throws IOException {
@@ -65,6 +66,19 @@ final class FakeKubernetes implements AutoCloseable {
         return resource;
     }
 
+    /** Adds a pod of the pool. Its log is denied if it is null. */
+    void putMember(String name, String log) {
+        String pods = "/api/v1/namespaces/shop/pods";
+        ObjectNode pod = resources
+                .computeIfAbsent(pods, list -> JSON.createObjectNode())
+                .withArray("/items")
+                .addObject();
+        pod.put("apiVersion", "v1").put("kind", "Pod").putObject("metadata").put("name", name);
+        if (log != null) {
+            logs.put(pods + "/" + name + "/log", log);
+        }
+    }
+
     void stopOperator() {
         operatorRuns = false;
     }
@@ -83,6 +97,11 @@ final class FakeKubernetes implements AutoCloseable {
             exchange.getResponseBody().flush();
         } else if (!exchange.getRequestMethod().equals("GET")) {
             respond(exchange, 200, write(path, JSON.readTree(exchange.getRequestBody())));
+        } else if (logs.containsKey(path)) {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(logs.get(path).getBytes(StandardCharsets.UTF_8));
+            }
         } else if (resources.containsKey(path)) {
             respond(exchange, 200, resources.get(path));
         } else if (path.matches(BASE + "\\w+")) {

@@ -77,6 +77,19 @@ class PluginTest {
     }
 
     @Test
+    void shouldMergeTheSlowRequestsOfTheReadableLogs() {
+        kubernetes.putMember("default-a-0", Golden.text("in-text-log.txt"));
+        kubernetes.putMember("default-b-0", Golden.text("in-json-log.txt"));
+        kubernetes.putMember("default-c-0", null);
+
+        Result result = run("", "slow");
+
+        assertThat(result.out()).isEqualTo(Golden.text("out-slow-requests.txt"));
+        assertThat(result.err()).contains("Cannot read the log of default-c-0");
+        assertThat(run("", "slow -o json").out()).containsSubsequence("R1", "R2", "R3");
+    }
+
+    @Test
     void shouldShowWhatTheUserMayRead() {
         Result result = run("", "status");
 

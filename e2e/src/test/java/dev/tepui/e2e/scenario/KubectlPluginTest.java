@@ -298,6 +298,8 @@ class KubectlPluginTest {
         assertThat(files.get("members/default-b-0/current.log")).contains(" INFO ");
         assertThat(files.get("resources/tables.yaml")).contains("orders", "streamSinks");
         assertThat(files.get("resources/pods.yaml")).contains("PROXY_PASSWORD");
+        assertThat(files.get("slow-requests.txt")).doesNotContain("Cannot read");
+        assertThat(json(plugin.run("slow -o json")).get("problems")).isEmpty();
         assertThat(files.get("events.yaml")).contains("StoragePool");
         assertThat(files.keySet()).anyMatch(name -> name.matches("operator/.+/current.log"));
         List<String> secrets = secrets();
