@@ -94,7 +94,8 @@
     <nimbus.version>10.10</nimbus.version>
     <lucene.version>10.6.1</lucene.version>
     <netty.version>4.2.20.Final</netty.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <!-- The version of the instrumentation below, which uses its internal classes. -->
+    <opentelemetry.version>1.66.0</opentelemetry.version>
     <opentelemetry.aws.version>2.32.0-alpha</opentelemetry.aws.version>
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <opentelemetry.xray.version>1.60.0-alpha</opentelemetry.xray.version>
