@@ -72,3 +72,24 @@ jobs:
           name: dist-amd64
           path: dist
       - run: make test-dist PARTS=${{ matrix.part }}
+
+  scan:
+    needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        sbom: [operator-*-linux-amd64, storage-node-*-linux-amd64, "*-portable"]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: dist-amd64
+          path: dist
+      - run: cp dist/tepui-${{ matrix.sbom }}*.cdx.json sbom.json
+      - uses: anchore/scan-action@v6
+        with:
+          sbom: sbom.json
+          severity-cutoff: high
+          only-fixed: true
+          output-format: table
