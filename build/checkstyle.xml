@@ -13,6 +13,11 @@
   </module>
   <module name="FileTabCharacter"/>
   <module name="SuppressWarningsFilter"/>
+  <!-- An annotation cannot suppress this check, which reports the first line of the file. -->
+  <module name="SuppressWithNearbyTextFilter">
+    <property name="nearbyTextPattern" value="^// This file may be long, because \S.*"/>
+    <property name="checkPattern" value="FileLength"/>
+  </module>
   <!-- These records mirror a resource, a JSON body or the environment, which dictates their components. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="RecordComponentNumber"/>
