@@ -16,6 +16,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 final class ChaosRun {
     private static final String LEDGER_TABLE = "ledger";
     private static final Duration BURST_LIMIT = Duration.ofSeconds(10);
+    private static final int WRITES_PER_DEADLINE = 250;
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(100);
 
     private final ChaosPool pool;
@@ -96,7 +97,10 @@ final class ChaosRun {
             }
         }
         journal.add("awaiting smallWrites=" + smallWrites);
-        ledger.awaitMore(smallWrites);
+        // One deadline for all of them would demand a rate, which depends on the machine.
+        for (int left = smallWrites; left > 0; left -= WRITES_PER_DEADLINE) {
+            ledger.awaitMore(Math.min(left, WRITES_PER_DEADLINE));
+        }
         // The end of the fault must not be what ends an outage.
         probe.awaitService();
 

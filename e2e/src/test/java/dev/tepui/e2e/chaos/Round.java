@@ -36,7 +36,7 @@ record Round(
                 rotate(Fault.values(), seed),
                 !choices.oneIn(4),
                 Duration.ofMillis(choices.oneOf(20, 200, 2000)),
-                choices.oneOf(10, 100, 4000),
+                choices.oneOf(10, 100, 6000),
                 table,
                 items,
                 List.of(
