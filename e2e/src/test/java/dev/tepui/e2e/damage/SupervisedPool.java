@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ final class SupervisedPool implements AutoCloseable {
 
     private final ProjectFiles project = ProjectFiles.find();
     private final ScheduledExecutorService kubelet = Executors.newSingleThreadScheduledExecutor();
+    private final List<String> jvmOptions = new ArrayList<>(project.fastStartOptions());
     private final StandalonePool pool;
     private final int size;
 
@@ -53,15 +55,23 @@ final class SupervisedPool implements AutoCloseable {
             Path keys = Files.createDirectories(directory.resolve("pool-keys"));
             Files.writeString(keys.resolve("key-1"), Base64.getEncoder().encodeToString(new byte[32]));
             settings.put("TEPUI_ENCRYPTION_DIR", keys.toString());
+            // Only the optimizing compiler uses the CPU's instructions for AES-GCM. For other code, it costs too much.
+            Path directives = Files.writeString(directory.resolve("compiler.json"), """
+                    [{match: "com/sun/crypto/provider/*.*", c2: {Exclude: false}},
+                     {match: "*.*", c2: {Exclude: true}}]""");
+            jvmOptions.addAll(List.of(
+                    "-XX:TieredStopAtLevel=4",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:CompilerDirectivesFile=" + directives));
         }
-        pool = StandalonePool.start(project, directory, size, project.fastStartOptions(), addresses -> settings);
+        pool = StandalonePool.start(project, directory, size, jvmOptions, addresses -> settings);
         kubelet.scheduleWithFixedDelay(this::startExited, 0, 100, TimeUnit.MILLISECONDS);
     }
 
     private synchronized void startExited() {
         IntStream.range(0, size)
                 .filter(member -> !pool.processes().get(member).isAlive())
-                .forEach(member -> pool.restart(member, project, project.fastStartOptions()));
+                .forEach(member -> pool.restart(member, project, jvmOptions));
     }
 
     /** A split also purges a log, so that the volumes have Raft snapshots. */
