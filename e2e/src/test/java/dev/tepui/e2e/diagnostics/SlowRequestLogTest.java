@@ -49,7 +49,7 @@ class SlowRequestLogTest {
     private static List<DynamoDbClient> clients;
 
     private int leader;
-    private volatile int follower;
+    private int follower;
 
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
@@ -61,13 +61,15 @@ class SlowRequestLogTest {
         clients = IntStream.range(0, 3)
                 .mapToObj(member -> DynamoDbClients.of(endpoint(member)))
                 .toList();
-        Stream.of("paused", "disks", "followers", "small", "large")
+        Stream.of("paused", "disks", "followers", "neighbour", "large")
                 .forEach(table -> SimpleTables.create(clients.getFirst(), table));
         // These numbers are short on disk and long in JSON.
         AttributeValue numbers = AttributeValue.fromL(Collections.nCopies(10_000, AttributeValue.fromN("1E100")));
         for (DynamoDbClient client : clients) {
-            client.putItem(put -> put.tableName("large")
-                    .item(Map.of("pk", AttributeValue.fromS("k" + clients.indexOf(client)), "v", numbers)));
+            Map<String, AttributeValue> item =
+                    Map.of("pk", AttributeValue.fromS("k" + clients.indexOf(client)), "v", numbers);
+            Stream.of("large", "neighbour")
+                    .forEach(table -> client.putItem(put -> put.tableName(table).item(item)));
         }
     }
 
@@ -134,36 +136,39 @@ class SlowRequestLogTest {
                 "phase=response");
     }
 
+    /** The neighbour has a third of the clients, because a table with far less load would not wait at all. */
     @Test
     void shouldBlameAdmissionForAFloodOnAnotherTable() {
         AtomicBoolean isOver = new AtomicBoolean();
-        try (ExecutorService threads = Executors.newCachedThreadPool();
-                HttpClient http = HttpClient.newBuilder()
+        try (HttpClient http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
-                        .build()) {
-            IntStream.range(0, 96)
-                    .forEach(client -> threads.submit(() -> {
-                        while (!isOver.get()) {
-                            http.send(
-                                    HttpRequest.newBuilder(endpoint(follower))
-                                            .header("X-Amz-Target", "DynamoDB_20120810.Scan")
-                                            .header("Content-Type", "application/x-amz-json-1.0")
-                                            .POST(HttpRequest.BodyPublishers.ofString("{\"TableName\": \"large\"}"))
-                                            .build(),
-                                    HttpResponse.BodyHandlers.discarding());
-                        }
-                        return null;
-                    }));
+                        .build();
+                ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (int client = 0; client < 96; client++) {
+                HttpRequest scan = scan(client % 3 == 0 ? "neighbour" : "large");
+                threads.submit(() -> {
+                    while (!isOver.get()) {
+                        http.send(scan, HttpResponse.BodyHandlers.discarding());
+                    }
+                    return null;
+                });
+            }
             try {
-                awaitRecord(
-                        () -> clients.get(follower)
-                                .getItem(get -> get.tableName("small").key(ITEM)),
-                        "table=small",
-                        "phase=admission");
+                await().atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() -> assertThat(pool.log(0))
+                                .containsPattern("table=neighbour operation=Scan .*phase=admission"));
             } finally {
                 isOver.set(true);
             }
         }
+    }
+
+    private static HttpRequest scan(String table) {
+        return HttpRequest.newBuilder(endpoint(0))
+                .header("X-Amz-Target", "DynamoDB_20120810.Scan")
+                .header("Content-Type", "application/x-amz-json-1.0")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"TableName\": \"" + table + "\"}"))
+                .build();
     }
 
     private DynamoDbResponse put(String table) {
@@ -190,7 +195,6 @@ class SlowRequestLogTest {
                             .filter(line -> ids.stream().anyMatch(line::contains))
                             .toList();
                     assertThat(records).anySatisfy(line -> assertThat(line).contains(facts));
-                    records.forEach(System.out::println);
                 });
     }
 
