@@ -25,18 +25,23 @@ record Round(
         List<Burst> duringFault,
         Burst duringRecovery) {
 
+    private static final int SMALL_WRITES_MAX = 6000;
+
     static Round of(long seed) {
         Choices choices = new Choices(seed);
         TableDesign table = TableDesign.choose(choices);
         ItemDesign items = ItemDesign.choose(choices, table);
         Function<WriteApi, Burst> burst =
                 api -> Burst.choose(choices, api, Mutation.choose(choices, items.shape()), table, items);
+        Fault fault = rotate(Fault.values(), seed);
+        // Queues hide a hung disk until they are full.
+        int writesMin = fault == Fault.HUNG_SYNCS ? SMALL_WRITES_MAX : 0;
         return new Round(
                 seed,
-                rotate(Fault.values(), seed),
+                fault,
                 !choices.oneIn(4),
                 Duration.ofMillis(choices.oneOf(20, 200, 2000)),
-                choices.oneOf(10, 100, 6000),
+                Math.max(writesMin, choices.oneOf(10, 100, SMALL_WRITES_MAX)),
                 table,
                 items,
                 List.of(
