@@ -157,7 +157,11 @@ final class Isolation {
         SETTLED.await(pool.target());
         CompletableFuture<VerificationPass> busy =
                 Concurrently.start(() -> VerificationPass.run(pool.members(), PATIENCE));
-        during("All files are checked and all replicas compared", busy, members(), size.measured());
+        during(
+                "All files are checked and all replicas compared",
+                busy,
+                members(),
+                size.measured().multipliedBy(8));
         report.addFigure("Verification beside the client", busy.join().rates(), "");
     }
 

@@ -51,6 +51,8 @@ final class SupervisedPool implements AutoCloseable {
         // The reserve determines the size of table files.
         Map<String, String> settings =
                 new HashMap<>(Map.of("TEPUI_DISK_RESERVE_BYTES", "16000000", "TEPUI_GROUPS", "2"));
+        // A short interval makes a pass fast beside clients.
+        settings.put("TEPUI_VERIFICATION_INTERVAL_HOURS", "1");
         if (encrypted) {
             Path keys = Files.createDirectories(directory.resolve("pool-keys"));
             Files.writeString(keys.resolve("key-1"), Base64.getEncoder().encodeToString(new byte[32]));

@@ -31,7 +31,7 @@ import dev.tepui.storage.node.mounted.CredentialsFile;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.admission.Work;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.load.CpuUsage;
@@ -52,7 +52,6 @@ import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.pool.repair.Scrubber;
 import dev.tepui.storage.task.Machine;
-import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.prometheus.client.CollectorRegistry;
@@ -200,8 +199,8 @@ public final class Node implements AutoCloseable {
 
     private IntegrityAdmin integrity(NodeDirectory directory) {
         long interval = configuration.verificationMillis();
-        Pacer pacer = pool.router().admission().budget().pacer(Work.SCRUB);
-        Scrubber scrubber = new Scrubber(engines.verifiableFiles(), directory.scrub(), interval, scheduler, pacer);
+        BackgroundBudget budget = pool.router().admission().budget();
+        Scrubber scrubber = new Scrubber(engines.verifiableFiles(), directory.scrub(), interval, scheduler, budget);
         closing.add(scrubber::close);
         return new IntegrityAdmin(incidents, pool.repairs(), scrubber, work.comparisons(), interval);
     }

@@ -7,8 +7,10 @@ import dev.tepui.storage.group.statemachine.HeldSnapshot;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.ComparisonCodec;
 import dev.tepui.storage.pool.admission.Costs;
+import dev.tepui.storage.pool.admission.VerificationPace;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.repair.ReplicaRepairs;
+import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.Pacer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,14 +28,19 @@ final class ComparisonResponder implements Messenger.Handler {
     private final IntFunction<Optional<ComparedReplica>> replicas;
     private final ReplicaRepairs repairs;
     private final Executor lane;
-    private final Pacer pacer;
+    private final VerificationPace pace;
+    private final Machine machine;
 
     ComparisonResponder(
-            IntFunction<Optional<ComparedReplica>> replicas, ReplicaRepairs repairs, BackgroundRunner runner) {
+            IntFunction<Optional<ComparedReplica>> replicas,
+            ReplicaRepairs repairs,
+            BackgroundRunner runner,
+            long intervalMillis) {
         this.replicas = replicas;
         this.repairs = repairs;
         lane = runner.lane("replica-digest", 1);
-        pacer = runner.budget().pacer(Work.COMPARISON);
+        pace = new VerificationPace(runner.budget(), Work.COMPARISON, intervalMillis);
+        machine = runner.machine();
     }
 
     @Override
@@ -57,6 +64,10 @@ final class ComparisonResponder implements Messenger.Handler {
     }
 
     private byte[] digest(HeldSnapshot snapshot, ComparisonMessage.Digest request) {
+        Pacer pacer = pace.after(replicas.apply(request.group())
+                .map(replica -> replica.state().pass())
+                .map(pass -> machine.epochMillis() - pass.startedMillis())
+                .orElse(0L));
         try {
             return snapshot.digest(
                             request.from(), request.withRecords(), bytes -> pacer.pace(Costs.ofScannedItem(bytes)))

@@ -62,7 +62,7 @@ public final class ReplicaComparisons implements Worker {
         this.runner = runner;
         this.intervalMillis = intervalMillis;
         firstPassMillis = runner.nowMillis() + Math.min(FIRST_PASS_MILLIS, intervalMillis / 4);
-        responder = new ComparisonResponder(pool.locals()::comparison, pool.repairs(), runner);
+        responder = new ComparisonResponder(pool.locals()::comparison, pool.repairs(), runner, intervalMillis);
         pool.messages().register(responder, MessageKind.RANGE_DIGEST, MessageKind.DIVERGENCE);
         lane = runner.lane("replica-comparison", 1);
         comparing = PeriodicTask.of("replica-comparison", Math.min(POLL_MILLIS, intervalMillis / 4), runner, this::poll)

@@ -128,13 +128,20 @@ public final class BackgroundBudget {
 
     /** Returns a pacer for one task that has its own thread. */
     public Pacer pacer(Work work) {
+        return pacer(work, Double.POSITIVE_INFINITY);
+    }
+
+    /** The same for a task that may use at most {@code cpusMax} beside clients. */
+    Pacer pacer(Work work, double cpusMax) {
         long startNanos = timing.nowNanos();
         AtomicLong unpaid = new AtomicLong();
         return micros -> {
             if (unpaid.addAndGet(micros) >= PACED_STEP_MICROS) {
                 double urgency =
                         work == Work.SNAPSHOT ? URGENT + (timing.nowNanos() - startNanos) / SNAPSHOT_SHARE_NANOS : 1;
-                block(charge(work, unpaid.getAndSet(0), urgency));
+                long step = unpaid.getAndSet(0);
+                long leastMillis = isLimited() ? (long) (step / cpusMax / 1_000) : 0;
+                block(Math.max(leastMillis, charge(work, step, urgency)));
             }
         };
     }

@@ -1,11 +1,13 @@
 package dev.tepui.storage.pool.repair;
 
 import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
+import dev.tepui.storage.pool.admission.VerificationPace;
+import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.damage.HintFile;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Machine;
-import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.Worker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +89,7 @@ public final class Scrubber implements Worker {
     private final HintFile saved;
     private final long intervalMillis;
     private final Machine machine;
-    private final Pacer pacer;
+    private final VerificationPace pace;
     private final ExecutorService thread;
     private final PeriodicTask task;
     private final AtomicReference<Progress> progress;
@@ -98,11 +100,15 @@ public final class Scrubber implements Worker {
     private Progress lastSaved;
 
     public Scrubber(
-            List<VerifiableFiles> sources, Path progressFile, long intervalMillis, Scheduler scheduler, Pacer pacer) {
+            List<VerifiableFiles> sources,
+            Path progressFile,
+            long intervalMillis,
+            Scheduler scheduler,
+            BackgroundBudget budget) {
         this.sources = sources;
         this.saved = new HintFile(progressFile);
         this.intervalMillis = intervalMillis;
-        this.pacer = pacer;
+        pace = new VerificationPace(budget, Work.SCRUB, intervalMillis);
         machine = scheduler.machine();
         lastSaved = saved.read(in -> new Progress(
                         in.getLong(),
@@ -176,7 +182,7 @@ public final class Scrubber implements Worker {
         }
         if (!remaining.isEmpty()) {
             Listed next = remaining.firstEntry().getValue();
-            next.owner().verify(next.file(), pacer);
+            next.owner().verify(next.file(), pace.after(machine.epochMillis() - before.startedAtMillis()));
             remaining.pollFirstEntry();
             if (!remaining.isEmpty()) {
                 return before.at(next.file().toString(), before.bytesDone() + next.bytes(), total);

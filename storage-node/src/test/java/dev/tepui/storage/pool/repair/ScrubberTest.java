@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Pacer;
@@ -78,8 +79,12 @@ class ScrubberTest {
                 }
             }
         };
-        Scrubber scrubber =
-                new Scrubber(List.of(files), directory.resolve("scrub"), WEEK_MILLIS, new StoppedClock(), Pacer.NONE);
+        Scrubber scrubber = new Scrubber(
+                List.of(files),
+                directory.resolve("scrub"),
+                WEEK_MILLIS,
+                new StoppedClock(),
+                new BackgroundBudget(new StoppedClock(), 1));
         scrubber.start();
         return scrubber;
     }
