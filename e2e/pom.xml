@@ -496,6 +496,12 @@
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <!-- CEL determines its version and scope. A test only reads the IDs of OTLP messages. -->
+          <ignoredDependencies>
+            <ignoredDependency>com.google.protobuf:protobuf-java</ignoredDependency>
+          </ignoredDependencies>
+        </configuration>
         <executions>
           <execution>
             <!-- The class path of make up consists of target/classes and this directory. -->

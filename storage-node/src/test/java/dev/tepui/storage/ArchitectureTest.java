@@ -88,8 +88,8 @@ class ArchitectureTest {
             .map(name -> BASE + "." + name)
             .toArray(String[]::new);
 
-    private static final String ADAPTER_CLASSES =
-            "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient" + "|RuntimeApiServer|RuntimeConnection|RequestTracer";
+    private static final String ADAPTER_CLASSES = "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient"
+            + "|RuntimeApiServer|RuntimeConnection|RequestTracer";
 
     /** Keys and request IDs must be unpredictable. Encryption and vector indexes are not simulated. */
     private static final String EXEMPT_CLASSES =
