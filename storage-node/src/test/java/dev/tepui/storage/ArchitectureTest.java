@@ -359,6 +359,9 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(BASE + ".group.consensus.raft", BASE + ".archive.objectstore.s3")
                 .and()
                 .doNotHaveSimpleName("ProcessAdapters")
+                .and()
+                // A task that delays the shared timer must not look like a pause of the process.
+                .doNotHaveSimpleName("LocalMachine")
                 .should()
                 .dependOnClassesThat(
                         assignableTo(ScheduledExecutorService.class).or(assignableTo(Timer.class))));

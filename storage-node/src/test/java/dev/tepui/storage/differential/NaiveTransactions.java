@@ -129,6 +129,8 @@ final class NaiveTransactions {
         Map<String, Double> units = new TreeMap<>();
         for (Response response : responses) {
             Map<String, Object> capacity = Json.object(response.body().remove("ConsumedCapacity"));
+            // Unlike GetItem, a transaction omits an item of which the projection selects nothing.
+            response.body().remove("Item", Map.of());
             units.merge((String) capacity.get("TableName"), 2 * tableUnits(capacity), Double::sum);
         }
         return new Outcome(List.of(), responses.stream().map(Response::body).toList(), units);

@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -139,9 +138,9 @@ class NewerDataTest {
                     .put(newerCommand())
                     .array();
             byte[] response = send(messenger, address, write);
-            assertThat(response[0]).isEqualTo(REJECTED);
-            assertThat(new String(Arrays.copyOfRange(response, 1, response.length), StandardCharsets.UTF_8))
-                    .isEqualTo("unreadable: command of unknown kind 77");
+            // The response includes the member's times as soon as the pool has raised its version.
+            assertThat(response[0]).isIn(REJECTED, (byte) (0x40 | REJECTED));
+            assertThat(new String(response, StandardCharsets.UTF_8)).endsWith("unreadable: command of unknown kind 77");
             assertThatThrownBy(() -> send(messenger, address, new byte[] {99}))
                     .hasMessageContaining("unknown kind of message 99");
             await().atMost(Duration.ofSeconds(30))

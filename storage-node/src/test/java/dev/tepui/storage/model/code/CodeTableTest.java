@@ -25,7 +25,7 @@ class CodeTableTest {
     private static final Path PINNED = Path.of("src/test/resources/pinned-codes.txt");
 
     /** These classes use an ordinal only as an index into an array or list in memory. */
-    private static final Set<String> IN_MEMORY = Set.of("ContentCoding", "LogStore", "RocksStore");
+    private static final Set<String> IN_MEMORY = Set.of("ContentCoding", "LogStore", "RocksStore", "Timeline");
 
     private static final Pattern BY_POSITION = Pattern.compile("[.:]ordinal\\b|values\\(\\)\\[");
     private static final JavaClasses CLASSES = MainClasses.ALL;

@@ -140,7 +140,7 @@ class DaxAuthenticationTest {
     /** Clients sign again only after minutes, and their clocks may be off by minutes. */
     @Test
     void shouldCheckTheSigningTimeOnArrival() {
-        now = SIGNED.plusSeconds(290);
+        now = SIGNED.plusSeconds(890);
         connection.claim(ClientSignature.ARGUMENTS);
         for (int minute = 0; minute < 10; minute++) {
             assertThat(caller()).isEqualTo(new Principal.Root(KEY));
