@@ -6,9 +6,9 @@ import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -34,7 +34,7 @@ public final class BackgroundRunner implements Scheduler, AutoCloseable {
     private final Map<Thread, CompletableFuture<Void>> tasks = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /** Weak, because the lanes of deleted sinks are never closed. A lane's threads keep it reachable. */
-    private final Set<ExecutorService> lanes = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Map<ExecutorService, String> lanes = new WeakHashMap<>();
 
     public BackgroundRunner(Scheduler scheduler, BackgroundBudget budget) {
         this.scheduler = scheduler;
@@ -81,7 +81,7 @@ public final class BackgroundRunner implements Scheduler, AutoCloseable {
     public Executor lane(String name, int threads) {
         ExecutorService lane = machine().newPool(name, threads, QUEUED_TASKS_MAX);
         synchronized (lanes) {
-            lanes.add(lane);
+            lanes.put(lane, name);
         }
         return task -> {
             try {
@@ -133,7 +133,8 @@ public final class BackgroundRunner implements Scheduler, AutoCloseable {
     @Override
     public void close() {
         synchronized (lanes) {
-            lanes.forEach(ExecutorService::shutdownNow);
+            // By name, so that a simulation can repeat the order.
+            lanes.keySet().stream().sorted(Comparator.comparing(lanes::get)).forEach(ExecutorService::shutdownNow);
         }
         Map<Thread, CompletableFuture<Void>> running;
         synchronized (tasks) {

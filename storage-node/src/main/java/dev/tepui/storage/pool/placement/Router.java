@@ -16,8 +16,8 @@ import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.Timeline;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,8 +66,13 @@ public final class Router implements Groups {
     private final RoutingHints targets;
     private final FailureLog failures;
 
-    /** The calls in flight, tracked so that each ends at its deadline whatever happens to its attempt. */
-    private final Set<RoutedCall<?>> inFlight = ConcurrentHashMap.newKeySet();
+    /**
+     * The calls in flight, tracked so that each ends at its deadline whatever happens to its attempt. They are
+     * numbered, because identity hashes would end them in an order that a simulation cannot repeat.
+     */
+    private final Map<Long, RoutedCall<?>> inFlight = new ConcurrentHashMap<>();
+
+    private final AtomicLong started = new AtomicLong();
 
     private final AtomicLong callsInFlight = new AtomicLong();
     private final AtomicLong bytesInFlight = new AtomicLong();
@@ -211,7 +216,7 @@ public final class Router implements Groups {
     /** Ends every call and accepts no more. */
     public void close() {
         closed = true;
-        inFlight.forEach(RoutedCall::stop);
+        inFlight.values().forEach(RoutedCall::stop);
     }
 
     /** Reads the local state: inline if the data is in memory, otherwise on a worker. */
@@ -238,9 +243,10 @@ public final class Router implements Groups {
                             ? new UnavailableException("stopping")
                             : new OverloadedException("too many requests in flight"));
         }
-        inFlight.add(call);
+        Long number = started.incrementAndGet();
+        inFlight.put(number, call);
         call.result().whenComplete((value, failure) -> {
-            inFlight.remove(call);
+            inFlight.remove(number);
             callsInFlight.decrementAndGet();
             bytesInFlight.addAndGet(-bytes);
         });
@@ -250,7 +256,7 @@ public final class Router implements Groups {
 
     private void sweep() {
         long now = parts.scheduler().nowMillis();
-        inFlight.forEach(call -> call.expire(now));
+        inFlight.values().forEach(call -> call.expire(now));
         execution.abortAbandonedReads();
         if (closed) {
             deadlines.close();
