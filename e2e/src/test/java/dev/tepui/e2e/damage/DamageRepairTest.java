@@ -103,6 +103,30 @@ class DamageRepairTest {
         assertThat(pool.damage(1)).isNotEmpty();
     }
 
+    @Slow
+    @Test
+    void shouldRepairAStoreAndARaftSnapshotThatAreDamagedTogether() throws IOException {
+        start(3);
+        pool.splitFirstGroup();
+        Path table = compactedTables(0).getFirst();
+        List<Path> positions =
+                pool.files(0).stream().filter(file -> file.endsWith("position")).toList();
+        assertThat(positions).isNotEmpty();
+        for (Path position : positions) {
+            FileFault.TRUNCATION.inject(position, 0.5);
+        }
+        FileFault.OVERWRITTEN_BLOCK.inject(table, 0.5);
+
+        // These reads meet the table file before the scrubber meets the snapshots.
+        try (DynamoDbClient own = pool.clientOf(0)) {
+            application.assertCounters(own, false);
+        }
+        scrubAndHeal();
+
+        assertThat(pool.damage(0).toString())
+                .contains("raft/snapshot", table.getFileName().toString());
+    }
+
     @Test
     void shouldRestoreTwoUnusableStoresWithoutQuorum() throws IOException {
         start(3);
