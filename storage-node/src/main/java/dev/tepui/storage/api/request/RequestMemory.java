@@ -41,7 +41,7 @@ public final class RequestMemory implements ReadMemoryAllowance {
      */
     public synchronized long takeForResponse(long bufferBytes) {
         long more = Math.max(0, bufferBytes - usedBytes);
-        take(more, 2 * budget.maxBytes());
+        take(more, budget.overdrawnMaxBytes());
         return more;
     }
 
@@ -51,7 +51,7 @@ public final class RequestMemory implements ReadMemoryAllowance {
         }
         long counted = countedOf(bytes);
         if (counted > 0) {
-            budget.take(counted, beyondFree(usedBytes), limitBytes);
+            budget.take(this, counted, beyondFree(usedBytes), limitBytes);
         }
         usedBytes += bytes;
     }
@@ -76,7 +76,7 @@ public final class RequestMemory implements ReadMemoryAllowance {
     public synchronized void release() {
         if (!released) {
             released = true;
-            budget.release(beyondFree(usedBytes));
+            budget.release(this, beyondFree(usedBytes));
         }
     }
 }

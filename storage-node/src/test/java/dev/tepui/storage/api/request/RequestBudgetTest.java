@@ -1,0 +1,50 @@
+package dev.tepui.storage.api.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RequestBudgetTest {
+    private static final long MIB = 1 << 20;
+
+    private final RequestBudget budget = new RequestBudget(32 * MIB);
+
+    @Test
+    void shouldLetOneRequestGrowWhenWaitingRequestsHaveUsedUpTheBudget() {
+        List<RequestMemory> requests =
+                Stream.generate(() -> holding(MIB)).limit(32).toList();
+
+        assertThatThrownBy(() -> requests.get(1).take(20 * MIB)).hasMessage("Too many concurrent large requests");
+        requests.getFirst().take(20 * MIB);
+        requests.getFirst().release();
+        requests.get(2).take(20 * MIB);
+
+        assertThat(budget.takenBytes()).isEqualTo(51 * MIB);
+        requests.forEach(RequestMemory::release);
+        assertThat(budget.takenBytes()).isZero();
+    }
+
+    @Test
+    void shouldLimitTheRequestWithPriorityToTheSizeOfTheBudget() {
+        RequestMemory request = holding(32 * MIB);
+
+        assertThatThrownBy(() -> request.take(1)).hasMessageContaining("needs more than the 32 MiB");
+    }
+
+    @Test
+    void shouldShareTheOverdraftBetweenResponsesAndTheRequestWithPriority() {
+        RequestMemory first = holding(MIB);
+        holding(MIB).takeForResponse(60 * MIB);
+
+        assertThatThrownBy(() -> first.take(4 * MIB)).hasMessage("Too many concurrent large requests");
+    }
+
+    private RequestMemory holding(long chargedBytes) {
+        RequestMemory memory = new RequestMemory(budget);
+        memory.take(RequestMemory.FREE_BYTES + chargedBytes);
+        return memory;
+    }
+}
