@@ -150,8 +150,7 @@ final class AwsDefinitions {
     private static void requireLiteral(String source, String name, JsonNode value) {
         functionIn(value).ifPresent(function -> {
             throw new RejectedException(
-                    source,
-                    name + " uses " + function + ", which the server cannot evaluate. Replace it" + " with a value");
+                    source, name + " uses " + function + ", which the server cannot evaluate. Replace it with a value");
         });
     }
 

@@ -29,7 +29,9 @@ final class DatasetLoader {
     void create(Dataset data) throws IOException {
         SingleRequest.send(target.address(), client.apply(data.createTable()).request(0));
         SingleRequest.awaitResponse(
-                target.address(), client.apply(data.describeTable()), response -> response.contains("\"ACTIVE\""));
+                target.address(),
+                client.apply(data.describeTable()),
+                response -> response.contains("\"TableStatus\":\"ACTIVE\""));
     }
 
     /** Writes the items starting at {@code first}, and waits until the table's item count includes them all. */

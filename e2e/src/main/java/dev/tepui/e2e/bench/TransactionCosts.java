@@ -45,7 +45,9 @@ final class TransactionCosts {
         TransactionWorkloads workloads = workloads(Partitions.unrelated());
         SingleRequest.send(target.address(), workloads.createTable().request(0));
         SingleRequest.awaitResponse(
-                target.address(), workloads.describeTable(), response -> response.contains("\"ACTIVE\""));
+                target.address(),
+                workloads.describeTable(),
+                response -> response.contains("\"TableStatus\":\"ACTIVE\""));
         return workloads;
     }
 

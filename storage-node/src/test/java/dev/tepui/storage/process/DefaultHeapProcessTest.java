@@ -74,7 +74,7 @@ class DefaultHeapProcessTest {
         await().atMost(PATIENCE).until(node::isReady);
         assertThat(call("CreateTable", NodeProcessTest.table("heap").encode())).contains("TableDescription");
         await().atMost(PATIENCE)
-                .until(() -> call("DescribeTable", "{" + TABLE + "}").contains("\"ACTIVE\""));
+                .until(() -> call("DescribeTable", "{" + TABLE + "}").contains("\"TableStatus\":\"ACTIVE\""));
     }
 
     @AfterEach

@@ -21,7 +21,7 @@ final class LargeTable {
                                 "StreamSpecification",
                                 JsonObject.of("StreamEnabled", true, "StreamViewType", "NEW_AND_OLD_IMAGES")));
         await().atMost(PoolOfProcesses.PATIENCE)
-                .until(() -> call(node, "DescribeTable", "'TableName':'large'").contains("ACTIVE"));
+                .until(() -> call(node, "DescribeTable", "'TableName':'large'").contains("\"TableStatus\":\"ACTIVE\""));
         for (int id = 0; id < count; id++) {
             String item = LargeInputs.item(id, "{'S':'" + "x".repeat(390_000) + "'}");
             assertThat(call(node, "PutItem", "'TableName':'large','Item':" + item))
