@@ -115,7 +115,8 @@ defaultPoolTemplate:
   spec: {}
 
 # The 1, 3 or 5 zones of the default pool, which the operator creates for the first Table of a namespace. If the list is
-# empty, the operator chooses three zones whose nodes accept pods without tolerations, or one zone if there are fewer.
+# empty, the operator chooses three zones whose nodes accept pods without tolerations, or else three such nodes, or
+# else one member.
 defaultPoolZones: []
 
 # The `spec.objectStore` of the default pools that the operator creates, for backups, imports and exports. Set either

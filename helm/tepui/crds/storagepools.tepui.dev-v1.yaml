@@ -44,6 +44,10 @@ spec:
       name: "ENDPOINT"
       priority: 0
       type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"HighlyAvailable\")].status"
+      name: "HA"
+      priority: 0
+      type: "string"
     - jsonPath: ".metadata.creationTimestamp"
       name: "AGE"
       priority: 0

@@ -102,7 +102,7 @@ reasons:
     action: Wait. If the reason persists, check the operator's log.
     see: pools.md#pool-creation
   Serving:
-    StoragePool: Ready=True
+    StoragePool: Ready=True, HighlyAvailable=True
     action: None.
   Scaling:
     StoragePool: Reconciling=True
@@ -148,6 +148,16 @@ reasons:
     StoragePool: StorageUnresponsive=True
     action: Check the IOPS and throughput limits of the volume, and the other workloads on its node.
     see: disks.md#slow-and-stalled-disks
+  SingleCopy:
+    StoragePool: HighlyAvailable=False
+    Table: HighlyAvailable=False
+    action: None for development. Use three zones in production.
+    see: pools.md#high-availability
+  SharedNode:
+    StoragePool: HighlyAvailable=False
+    Table: HighlyAvailable=False
+    action: Spread the members over different nodes.
+    see: pools.md#high-availability
   RepeatedDamage:
     StoragePool: StorageFailing=True
     action: Replace the volume.
@@ -261,7 +271,7 @@ reasons:
     action: Correct the Secret as the message describes.
     see: security.md#access-keys
   Degraded:
-    StoragePool: Ready=True
+    StoragePool: Ready=True, HighlyAvailable=False
     action: Check the members in the message, unless a rolling restart or a node drain is in progress.
     see: failures.md#pod-node-and-zone-failures
   GroupsWithoutLeader:

@@ -82,7 +82,8 @@ public interface OperatorSettings {
         Optional<String> spec();
 
         /**
-         * The zones of a default pool. Defaults to three of the zones that have schedulable nodes, or to a single zone.
+         * The zones of a default pool. Defaults to three of the zones that have schedulable nodes, or else to three
+         * nodes, or else to one.
          */
         Optional<List<String>> zones();
 

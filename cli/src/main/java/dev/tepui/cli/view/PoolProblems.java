@@ -102,8 +102,12 @@ final class PoolProblems {
         // Every table would repeat the failure of its pool.
         for (Table table : poolReady ? observed.tables() : List.<Table>of()) {
             if (table.getStatus() != null) {
-                problems.addAll(ofConditions(
-                        "table/" + Names.of(table), table.getStatus().getConditions()));
+                List<Condition> own = new Conditions(table.getStatus().getConditions())
+                        .all().stream()
+                                .filter(condition ->
+                                        !ConditionType.HIGHLY_AVAILABLE.value().equals(condition.getType()))
+                                .toList();
+                problems.addAll(ofConditions("table/" + Names.of(table), own));
             }
         }
         return problems;

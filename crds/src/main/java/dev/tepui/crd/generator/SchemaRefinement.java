@@ -36,6 +36,7 @@ final class SchemaRefinement implements CRDPostProcessor {
             "GROUPS",
             "VOLUME",
             "ENDPOINT",
+            "HA",
             "AGE");
 
     private static final Set<String> INT32_FIELDS = Set.of(

@@ -23,5 +23,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "VOLUME", jsonPath = ".status.storage.size")
 @AdditionalPrinterColumn(name = "ENDPOINT", jsonPath = ".status.endpoint")
 @AdditionalPrinterColumn(name = "LOGIN", jsonPath = ".status.access.authentication")
+@AdditionalPrinterColumn(name = "HA", jsonPath = ".status.conditions[?(@.type==\"HighlyAvailable\")].status")
 @AdditionalPrinterColumn(name = "AGE", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 public final class StoragePool extends CustomResource<StoragePoolSpec, StoragePoolStatus> implements Namespaced {}

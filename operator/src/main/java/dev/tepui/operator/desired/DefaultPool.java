@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -13,9 +15,11 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Builds the default StoragePool for a namespace in which only a Table was applied. The pool has no owner reference: it
@@ -24,7 +28,8 @@ import java.util.Map;
 public final class DefaultPool {
     private static final int ZONES = 3;
     private static final int ZONE_NAME_MAX_CHARS = 20;
-    private static final String ONLY_ZONE = "a";
+    private static final String REQUIRED = "DoNotSchedule";
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The model's annotations ignore unknown fields, and this mapper overrides them. */
     private static final ObjectMapper STRICT = new ObjectMapper()
@@ -63,18 +68,37 @@ public final class DefaultPool {
         return spec;
     }
 
-    /** @param clusterZones the cluster's zones, in order of preference; used if the template has none */
-    public static StoragePool of(String namespace, StoragePoolSpec template, List<String> clusterZones) {
+    /**
+     * If the template has no zones, uses three zones of the cluster, or else three of its nodes, or else one member.
+     * Two replicas would tolerate no more failures than one.
+     *
+     * @param clusterZones the cluster's zones, in order of preference
+     */
+    public static StoragePool of(
+            String namespace, StoragePoolSpec template, List<String> clusterZones, int clusterNodes) {
         StoragePool pool = new StoragePool();
         pool.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(namespace)
                 .withName(PoolNames.DEFAULT_POOL)
                 .withLabels(Map.of(Labels.MANAGED_BY, Labels.OPERATOR))
                 .build());
-        StoragePoolSpec spec = new ObjectMapper().convertValue(template, StoragePoolSpec.class);
-        if (spec.getZones() == null) {
-            spec.setZones(zones(clusterZones));
+        ObjectNode fields = JSON.valueToTree(template);
+        if (template.getZones() == null) {
+            List<PoolZone> zones = clusterZones.stream()
+                    .limit(ZONES)
+                    .sorted()
+                    .map(DefaultPool::zone)
+                    .toList();
+            if (zones.stream().map(PoolZone::name).distinct().count() == ZONES) {
+                fields.putPOJO("zones", zones);
+            } else if (clusterNodes >= ZONES) {
+                fields.putPOJO("zones", onAnyNode("a", "b", "c"));
+                spreadOverNodes(fields.withArray("/podTemplate/spec/topologySpreadConstraints"), PoolNames.of(pool));
+            } else {
+                fields.putPOJO("zones", onAnyNode("a"));
+            }
         }
+        StoragePoolSpec spec = JSON.convertValue(fields, StoragePoolSpec.class);
         if (spec.getObjectStore() != null) {
             spec.setObjectStore(ObjectStoreAccess.confined(spec.getObjectStore(), namespace));
         }
@@ -83,12 +107,32 @@ public final class DefaultPool {
         return pool;
     }
 
-    /** Uses three zones if available, otherwise one, because two replicas tolerate no more failures than one. */
-    private static List<PoolZone> zones(List<String> cluster) {
-        List<PoolZone> zones =
-                cluster.stream().limit(ZONES).sorted().map(DefaultPool::zone).toList();
-        long names = zones.stream().map(PoolZone::name).distinct().count();
-        return names == ZONES ? zones : List.of(new PoolZone(ONLY_ZONE, Map.of()));
+    private static List<PoolZone> onAnyNode(String... zones) {
+        return Stream.of(zones).map(name -> new PoolZone(name, Map.of())).toList();
+    }
+
+    /**
+     * Keeps the members of each cell on different nodes, unless the template has its own rule for that. An
+     * anti-affinity could not select the pod's own cell before Kubernetes 1.31.
+     */
+    private static void spreadOverNodes(ArrayNode constraints, PoolNames names) {
+        boolean hasOwnRule = constraints
+                .valueStream()
+                .anyMatch(rule -> Labels.HOSTNAME.equals(
+                                rule.path("topologyKey").asText())
+                        && REQUIRED.equals(rule.path("whenUnsatisfiable").asText()));
+        if (!hasOwnRule) {
+            constraints.addPOJO(new TopologySpreadConstraintBuilder()
+                    .withTopologyKey(Labels.HOSTNAME)
+                    .withMaxSkew(1)
+                    .withMinDomains(ZONES)
+                    .withWhenUnsatisfiable(REQUIRED)
+                    .withNewLabelSelector()
+                    .withMatchLabels(Labels.selectorOfPool(names))
+                    .endLabelSelector()
+                    .withMatchLabelKeys("apps.kubernetes.io/pod-index")
+                    .build());
+        }
     }
 
     private static PoolZone zone(String label) {

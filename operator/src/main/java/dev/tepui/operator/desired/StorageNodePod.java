@@ -6,6 +6,7 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
+import dev.tepui.operator.naming.ZoneSelectors;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
@@ -131,11 +132,8 @@ final class StorageNodePod {
                 .build();
     }
 
-    /** Absent means the well-known label with the zone's name; explicitly empty means any node. */
     private static List<NodeSelectorRequirement> zoneRequirements(PoolZone zone) {
-        Map<String, String> selector =
-                zone.nodeSelector() == null ? Map.of(Labels.TOPOLOGY_ZONE, zone.name()) : zone.nodeSelector();
-        return new TreeMap<>(selector)
+        return new TreeMap<>(ZoneSelectors.of(zone))
                 .entrySet().stream()
                         .map(label -> new NodeSelectorRequirementBuilder()
                                 .withKey(label.getKey())

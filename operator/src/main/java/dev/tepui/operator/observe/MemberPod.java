@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *     that is stalled, was killed for being stalled, or has lost its node is not broken
  * @param crashing whether its process has crashed, as it does on a poison entry, and has not been ready since
  * @param trouble a sentence that explains why it does not serve; empty if it may just be starting
+ * @param node the name of its node; null until it is scheduled
  */
 public record MemberPod(
         String revision,
@@ -28,7 +29,8 @@ public record MemberPod(
         boolean homeless,
         boolean broken,
         boolean crashing,
-        Optional<String> trouble) {
+        Optional<String> trouble,
+        String node) {
     private static final String REVISION = "controller-revision-hash";
     /** The waiting reasons of a container that is starting normally. */
     private static final Set<String> STARTING_REASONS = Set.of("ContainerCreating", "PodInitializing");
@@ -53,7 +55,8 @@ public record MemberPod(
                 is(pod, "PodScheduled", "False"),
                 containers.stream().anyMatch(MemberPod::isBroken),
                 containers.stream().anyMatch(MemberPod::isCrashing),
-                PodDiagnosis.of(pod).map(what -> sentence(pod.getMetadata().getName() + " " + what)));
+                PodDiagnosis.of(pod).map(what -> sentence(pod.getMetadata().getName() + " " + what)),
+                pod.getSpec() == null ? null : pod.getSpec().getNodeName());
     }
 
     /** Messages from Kubernetes may already end with a full stop. */

@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * @param access the connection details for the members; empty while there is no token
  * @param members the members' responses by host, in host order; empty if they were not polled
  * @param lostVolumes the lost volumes of members that did not respond, in host order
- * @param pods the pods, by name, of unready or damaged members and of zones that may run a reverted template
+ * @param pods the pods, by name, of unready or damaged members and of zones that may run a reverted template or share
+ *     nodes
  * @param loads the pool's recent load samples, oldest first; empty without autoscaling
  */
 public record ObservedPool(

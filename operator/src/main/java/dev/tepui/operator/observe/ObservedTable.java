@@ -7,7 +7,6 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,7 +21,7 @@ import java.util.Optional;
  * @param conflicts other Table resources that claim the same table
  * @param cascading whether the Table is being deleted with its namespace or its CRD
  * @param earlierData what an earlier pool has left; read only if the default pool is missing
- * @param clusterZones the cluster's zones that can host a pool, best first; read only if a default pool must be created
+ * @param topology the zones and nodes that can host a pool; read only if a default pool must be created
  * @param origin the source of a missing table's items, or of its restore in place; empty if the pool needs none
  * @param secretProblems why members do not receive a Secret that the Table references, by the name of the Secret
  */
@@ -35,7 +34,7 @@ public record ObservedTable(
         ConflictingTables conflicts,
         boolean cascading,
         EarlierData earlierData,
-        List<String> clusterZones,
+        ClusterTopology topology,
         Optional<RestoreOrigin> origin,
         Map<String, String> secretProblems) {
 
@@ -71,7 +70,7 @@ public record ObservedTable(
                 conflicts,
                 cascading,
                 earlierData,
-                clusterZones,
+                topology,
                 other,
                 secretProblems);
     }
@@ -79,17 +78,7 @@ public record ObservedTable(
     /** Returns a copy with the problems of its Secrets. */
     public ObservedTable withSecretProblems(Map<String, String> problems) {
         return new ObservedTable(
-                table,
-                poolNames,
-                pool,
-                access,
-                inPool,
-                conflicts,
-                cascading,
-                earlierData,
-                clusterZones,
-                origin,
-                problems);
+                table, poolNames, pool, access, inPool, conflicts, cascading, earlierData, topology, origin, problems);
     }
 
     public String tableName() {

@@ -8,6 +8,7 @@ import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.ZoneSelectors;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -86,7 +87,7 @@ public final class PoolObserver {
         return pool.getSpec().getAutoscaling() == null ? observed : observed.with(loads.of(observed));
     }
 
-    /** Reads the Kubernetes API, so it only reads the pods for which there is a sign of a problem. */
+    /** Reads the Kubernetes API, so it only reads the pods that show a sign of a problem or may share a node. */
     private static Map<Member, Pod> podsOf(
             StoragePool pool,
             Map<String, NodeResponse<NodeStatus>> members,
@@ -99,7 +100,8 @@ public final class PoolObserver {
             if (!ObservedPool.isReady(members.get(member.host()))
                     || ObservedPool.needsRepair(members.get(member.host()))
                     || mayRunRevertedTemplate(zone)
-                    || mayBeStalled(zone)) {
+                    || mayBeStalled(zone)
+                    || ZoneSelectors.overlap(pool)) {
                 Pod pod = client.pods()
                         .inNamespace(names.namespace())
                         .withName(names.pod(member.zone(), member.cell()))

@@ -77,14 +77,14 @@ public final class TableObserver {
         EarlierData earlier = defaultPoolMissing && !table.isMarkedForDeletion()
                 ? earlierData.observe(names, context.getPrimaryCache().list(names.namespace()), context.getClient())
                 : EarlierData.NONE;
-        List<String> zones = defaultPoolMissing && !earlier.exists() && !zonesAreKnown
-                ? ClusterZones.of(context.getClient().nodes().list().getItems())
-                : List.of();
+        ClusterTopology topology = defaultPoolMissing && !earlier.exists() && !zonesAreKnown
+                ? ClusterTopology.of(context.getClient().nodes().list().getItems())
+                : ClusterTopology.NOT_READ;
         ConflictingTables namesakes = conflictingTables(table, inPool, context);
         Optional<RestoreOrigin> origin = inPool.flatMap(response -> RestoreOrigin.of(
                 table, response, new LiveSources(names.namespace(), context.getClient(), nodes, access.orElseThrow())));
         return new ObservedTable(
-                table, names, pool, access, inPool, namesakes, cascading, earlier, zones, origin, Map.of());
+                table, names, pool, access, inPool, namesakes, cascading, earlier, topology, origin, Map.of());
     }
 
     /** How to reach a pool's members; empty while it has no token. */

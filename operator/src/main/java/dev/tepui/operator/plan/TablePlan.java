@@ -103,8 +103,11 @@ public sealed interface TablePlan {
                     "There is no StoragePool " + names.name()
                             + " in this namespace; the operator creates one in a few seconds.");
         }
-        return new CreatePool(
-                DefaultPool.of(names.namespace(), defaultPools.template().get(), observed.clusterZones()));
+        return new CreatePool(DefaultPool.of(
+                names.namespace(),
+                defaultPools.template().get(),
+                observed.topology().zones(),
+                observed.topology().nodes()));
     }
 
     private static TablePlan create(ObservedTable observed, PoolAccess access, EffectiveDefinition effective) {

@@ -61,7 +61,7 @@ final class DiskFaultFact {
                 .count();
     }
 
-    private static boolean isStalled(NodeStatus node) {
+    static boolean isStalled(NodeStatus node) {
         return node.disk() != null && "stalled".equals(node.disk().fault());
     }
 }

@@ -78,6 +78,7 @@ public final class TableStatusOf {
         observed.pool()
                 .flatMap(pool -> IntegrityFacts.ofTable(pool, observed.tableName()))
                 .ifPresent(facts::add);
+        observed.pool().flatMap(HighAvailabilityFact::ofTable).ifPresent(facts::add);
         List<Advice> all = applicable(advice, table, state);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
         state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);

@@ -5,6 +5,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.status.Conditions;
+import dev.tepui.operator.status.HighAvailabilityFact;
 import dev.tepui.operator.status.IntegrityFacts;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.processing.event.source.filter.OnUpdateFilter;
@@ -13,8 +14,8 @@ import java.util.Optional;
 
 /**
  * Selects the StoragePool updates that trigger a reconciliation of the pool's Tables and Backups: changes to the spec,
- * the members, the bootstrap state, the damaged tables, readiness, or the reason for not being ready. Each such update
- * costs one request to the pool per Table, so a change in which members are restarting is ignored.
+ * the members, the bootstrap state, the damaged tables, redundancy, readiness, or the reason for not being ready. Each
+ * such update costs one request to the pool per Table, so a change in which members are restarting is ignored.
  */
 public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
     private record Reported(
@@ -26,7 +27,8 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
             boolean backups,
             boolean integrations,
             boolean objectStore,
-            List<String> tablesToRestore) {
+            List<String> tablesToRestore,
+            Optional<String> availabilityWarning) {
         static Reported of(StoragePool pool) {
             StoragePoolStatus status = pool.getStatus() == null ? new StoragePoolStatus() : pool.getStatus();
             Optional<Condition> ready = Conditions.find(status.getConditions(), ConditionType.READY);
@@ -40,7 +42,8 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
                     Member.supportBackups(pool),
                     Member.supportIntegrations(pool),
                     pool.getSpec() != null && Member.haveObjectStore(pool),
-                    IntegrityFacts.tablesToRestore(pool));
+                    IntegrityFacts.tablesToRestore(pool),
+                    HighAvailabilityFact.warningForTables(pool));
         }
     }
 

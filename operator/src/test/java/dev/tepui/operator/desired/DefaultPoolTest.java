@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
+import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DefaultPoolTest {
@@ -23,7 +25,7 @@ class DefaultPoolTest {
 
     private static String allowedIn(String template) {
         return ObjectStoreAccess.environment(
-                        DefaultPool.of("shop", DefaultPool.template("{}", List.of("a"), store(template)), List.of()))
+                        DefaultPool.of("shop", DefaultPool.template("{}", List.of("a"), store(template)), List.of(), 3))
                 .get(ALLOWED);
     }
 
@@ -44,7 +46,7 @@ class DefaultPoolTest {
     /** An additional variable would restart the pool's members. */
     @Test
     void shouldNotChangeTheEnvironmentOfAnExistingPool() {
-        StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of());
+        StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of(), 3);
         pool.getSpec().setObjectStore(store("s3: {bucket: shared}"));
 
         assertThat(ObjectStoreAccess.environment(pool)).containsOnlyKeys("TEPUI_OBJECT_STORE");
@@ -52,7 +54,7 @@ class DefaultPoolTest {
 
     @Test
     void shouldPassTheArchiveIntervalOfTheTemplateToTheMembers() {
-        StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of());
+        StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of(), 3);
         pool.getSpec()
                 .setObjectStore(
                         ObjectStoreAccess.confined(store("s3: {bucket: shared}\narchiveIntervalSeconds: 10"), "shop"));
@@ -68,7 +70,7 @@ class DefaultPoolTest {
                 .get("spec");
 
         StoragePool pool =
-                DefaultPool.of("shop", DefaultPool.template(spec.toString(), List.of("other"), null), List.of());
+                DefaultPool.of("shop", DefaultPool.template(spec.toString(), List.of("other"), null), List.of(), 3);
 
         assertThat(pool.getSpec())
                 .usingRecursiveComparison()
@@ -82,10 +84,10 @@ class DefaultPoolTest {
                 "{\"tls\": {}, \"objectStore\": {\"s3\": {\"bucket\": \"own\"}}}",
                 List.of(),
                 store("s3: {bucket: other}"));
-        DefaultPool.of("first", template, List.of());
+        DefaultPool.of("first", template, List.of(), 3);
 
         StoragePoolSpec spec =
-                DefaultPool.of("shop", template, List.of("x", "y", "z")).getSpec();
+                DefaultPool.of("shop", template, List.of("x", "y", "z"), 3).getSpec();
 
         assertThat(spec.getTls().enabled()).isTrue();
         assertThat(spec.getZones()).hasSize(3);
@@ -98,5 +100,46 @@ class DefaultPoolTest {
                 .hasMessageContaining("tsl");
         assertThatThrownBy(() -> DefaultPool.template("{\"tls\": {\"plain\": \"Closed\"}}", List.of(), null))
                 .hasMessageContaining("\"plain\"");
+    }
+
+    @Test
+    void shouldSpreadEachCellOverThreeNodesIfZonesAreMissing() {
+        StoragePoolSpec template = DefaultPool.template(
+                "{\"podTemplate\": {\"spec\": {\"priorityClassName\": \"high\"}}}", List.of(), null);
+
+        StoragePoolSpec spec =
+                DefaultPool.of("shop", template, List.of("x", "y"), 3).getSpec();
+
+        assertThat(spec.getZones())
+                .hasSize(3)
+                .allMatch(zone -> zone.nodeSelector().isEmpty());
+        assertThat(spec.getPodTemplate().spec().priorityClassName()).isEqualTo("high");
+        assertThat(spec.getPodTemplate().spec().topologySpreadConstraints())
+                .singleElement()
+                .satisfies(rule -> {
+                    assertThat(rule.getTopologyKey()).isEqualTo("kubernetes.io/hostname");
+                    assertThat(rule.getMatchLabelKeys()).containsExactly("apps.kubernetes.io/pod-index");
+                });
+    }
+
+    /** Kubernetes rejects a pod with two such constraints. */
+    @Test
+    void shouldKeepTheTemplatesOwnConstraintForNodes() {
+        StoragePoolSpec template = DefaultPool.template("""
+                {"podTemplate": {"spec": {"topologySpreadConstraints": [
+                  {"topologyKey": "kubernetes.io/hostname", "maxSkew": 2, "whenUnsatisfiable": "DoNotSchedule"}]}}}
+                """, List.of(), null);
+
+        assertThat(DefaultPool.of("shop", template, List.of(), 3).getSpec().getPodTemplate())
+                .isEqualTo(template.getPodTemplate());
+    }
+
+    @Test
+    void shouldUseOneMemberOnTwoNodes() {
+        StoragePoolSpec spec = DefaultPool.of("shop", new StoragePoolSpec(), List.of("x", "y"), 2)
+                .getSpec();
+
+        assertThat(spec.getZones()).containsExactly(new PoolZone("a", Map.of()));
+        assertThat(spec.getPodTemplate()).isNull();
     }
 }

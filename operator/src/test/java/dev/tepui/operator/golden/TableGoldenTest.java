@@ -18,6 +18,7 @@ import dev.tepui.operator.naming.Ports;
 import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
+import dev.tepui.operator.observe.ClusterTopology;
 import dev.tepui.operator.observe.ConflictingTables;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.EarlierData;
@@ -217,7 +218,7 @@ class TableGoldenTest {
                                 .orElse(List.of()),
                         Stream.concat(Stream.of(table), files.optionalInput("neighbour", Table.class).stream())
                                 .toList()),
-                zones,
+                new ClusterTopology(zones, zones.size()),
                 origin,
                 secretProblems);
     }

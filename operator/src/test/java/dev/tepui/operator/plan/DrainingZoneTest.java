@@ -48,7 +48,8 @@ class DrainingZoneTest {
         pool.setSpec(spec);
         Map<String, MemberPod> pods = homeless.stream()
                 .collect(Collectors.toMap(
-                        pod -> pod, pod -> new MemberPod(null, false, false, true, false, false, Optional.empty())));
+                        pod -> pod,
+                        pod -> new MemberPod(null, false, false, true, false, false, Optional.empty(), null)));
         Set<String> ready = zones.stream()
                 .flatMap(zone -> Stream.of("default-" + zone + "-0", "default-" + zone + "-1"))
                 .collect(Collectors.toCollection(HashSet::new));

@@ -202,7 +202,8 @@ class OutageRolloutTest {
                             false,
                             phase == Phase.BACKOFF,
                             false,
-                            Optional.empty()));
+                            Optional.empty(),
+                            null));
             responses.put(
                     member.host(),
                     phase.compareTo(Phase.REPLAYING) < 0

@@ -105,7 +105,14 @@ final class SimulatedZone {
 
     MemberPod observedPod(int cell, Set<String> ready) {
         return new MemberPod(
-                template(cell), ready.contains(pod(cell)), isStarting(cell), false, false, false, Optional.empty());
+                template(cell),
+                ready.contains(pod(cell)),
+                isStarting(cell),
+                false,
+                false,
+                false,
+                Optional.empty(),
+                null);
     }
 
     /** The controller recreates a deleted pod with the template that the partition gives it. */

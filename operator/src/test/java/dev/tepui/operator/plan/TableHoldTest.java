@@ -11,6 +11,7 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.ClusterTopology;
 import dev.tepui.operator.observe.EarlierData;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
@@ -182,7 +183,7 @@ class TableHoldTest {
                 null,
                 false,
                 EarlierData.NONE,
-                List.of(),
+                ClusterTopology.NOT_READ,
                 ofSpec,
                 Map.of());
         return new TableHold(observed, table.getSpec()).origin(response);

@@ -11,6 +11,7 @@ import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
+import dev.tepui.operator.observe.ClusterTopology;
 import dev.tepui.operator.observe.ConflictingTables;
 import dev.tepui.operator.observe.EarlierData;
 import dev.tepui.operator.observe.ObservedTable;
@@ -56,7 +57,7 @@ class RestoreStatusOfTest {
                 ConflictingTables.of(table, List.of(), Optional.of("uid"), false),
                 false,
                 EarlierData.NONE,
-                List.of(),
+                ClusterTopology.NOT_READ,
                 RestoreOrigin.of(table, inPool, null),
                 Map.of());
     }

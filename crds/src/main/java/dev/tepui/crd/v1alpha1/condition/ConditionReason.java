@@ -72,6 +72,10 @@ public enum ConditionReason {
     DISK_STALLED("DiskStalled"),
     /** Reads and syncs on the disk of a member have recently taken 100 ms or longer. */
     DISK_SLOW("DiskSlow"),
+    /** The pool has one zone, and so one copy of its data. */
+    SINGLE_COPY("SingleCopy"),
+    /** So many members of a cell run on one node that the others have no quorum without them. */
+    SHARED_NODE("SharedNode"),
     /** The volume of a member has been damaged repeatedly. */
     REPEATED_DAMAGE("RepeatedDamage"),
     /** A member is replacing damaged data with a copy from the other members. */

@@ -17,6 +17,8 @@ public enum ConditionType {
     QUORUM_LOST("QuorumLost"),
     /** True while members have stopped a replication group at a log entry that fails to apply; absent otherwise. */
     POISON_ENTRY("PoisonEntry"),
+    /** True if the pool would keep serving after the loss of any one node. A Table shows only a lasting False. */
+    HIGHLY_AVAILABLE("HighlyAvailable"),
     /** True while the volume of a member is almost full; absent otherwise. */
     STORAGE_LOW("StorageLow"),
     /** True while a member reports that its disk is stalled or slow; absent otherwise. */

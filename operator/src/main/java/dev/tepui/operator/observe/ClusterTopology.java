@@ -7,13 +7,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
- * Finds the zones of a cluster in which pods without tolerations can run. A pool's zones are immutable, so a zone whose
- * nodes are only temporarily unavailable is better than a pool without replicas: its member starts when they return.
+ * Where pods without tolerations can run. A pool's zones are immutable, so a node that is only temporarily unavailable
+ * is better than a pool without replicas: its member starts when it returns.
+ *
+ * @param zones the zone names, currently schedulable zones first
+ * @param nodes the number of nodes, with or without a zone
  */
-final class ClusterZones {
+public record ClusterTopology(List<String> zones, int nodes) {
+    public static final ClusterTopology NOT_READ = new ClusterTopology(List.of(), 0);
+
     private static final Set<String> BLOCKING_EFFECTS = Set.of("NoSchedule", "NoExecute");
     /** The prefixes of Kubernetes' own taints, which mark temporary states: cordoned, not ready, out of memory. */
     private static final List<String> TEMPORARY_TAINT_PREFIXES =
@@ -26,27 +30,24 @@ final class ClusterZones {
         IS_FOR_OTHERS
     }
 
-    private ClusterZones() {}
-
-    /**
-     * Returns the zone names, currently schedulable zones first. Zones whose nodes are all reserved by taints are
-     * omitted, unless all zones are: the pool then needs tolerations in any zone.
-     */
-    static List<String> of(List<Node> nodes) {
-        Map<String, Availability> zones = new TreeMap<>();
-        for (Node node : nodes) {
-            Map<String, String> labels = node.getMetadata().getLabels();
-            String zone = labels == null ? null : labels.get(Labels.TOPOLOGY_ZONE);
-            if (zone != null) {
-                zones.merge(zone, use(node), (one, other) -> one.compareTo(other) < 0 ? one : other);
-            }
-        }
-        boolean allForOthers = zones.values().stream().allMatch(Availability.IS_FOR_OTHERS::equals);
-        return zones.entrySet().stream()
-                .filter(zone -> allForOthers || zone.getValue() != Availability.IS_FOR_OTHERS)
-                .sorted(Comparator.comparing(Map.Entry::getValue))
-                .map(Map.Entry::getKey)
+    /** Omits the nodes that are reserved by taints, unless all are: the pool then needs tolerations on any node. */
+    static ClusterTopology of(List<Node> all) {
+        List<Node> open = all.stream()
+                .filter(node -> use(node) != Availability.IS_FOR_OTHERS)
                 .toList();
+        List<Node> nodes = open.isEmpty() ? all : open;
+        List<String> zones = nodes.stream()
+                .filter(node -> zone(node) != null)
+                .sorted(Comparator.comparing(ClusterTopology::use).thenComparing(ClusterTopology::zone))
+                .map(ClusterTopology::zone)
+                .distinct()
+                .toList();
+        return new ClusterTopology(zones, nodes.size());
+    }
+
+    private static String zone(Node node) {
+        Map<String, String> labels = node.getMetadata().getLabels();
+        return labels == null ? null : labels.get(Labels.TOPOLOGY_ZONE);
     }
 
     private static Availability use(Node node) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ClusterZonesTest {
+class ClusterTopologyTest {
     private final List<Node> nodes = new ArrayList<>();
 
     private NodeBuilder node(String zone) {
@@ -44,7 +44,7 @@ class ClusterZonesTest {
         hasTaint("b", "dedicated", "NoExecute");
         hasTaint("c", "spot", "PreferNoSchedule");
         takesPods("d", "e");
-        assertThat(ClusterZones.of(nodes)).containsExactly("c", "d", "e");
+        assertThat(ClusterTopology.of(nodes).zones()).containsExactly("c", "d", "e");
     }
 
     @Test
@@ -52,7 +52,7 @@ class ClusterZonesTest {
         isCordoned("a");
         hasTaint("a", "dedicated", "NoSchedule");
         takesPods("b", "a");
-        assertThat(ClusterZones.of(nodes)).containsExactly("a", "b");
+        assertThat(ClusterTopology.of(nodes).zones()).containsExactly("a", "b");
     }
 
     /** Otherwise a pool that is created during node maintenance would have one replica forever. */
@@ -61,16 +61,23 @@ class ClusterZonesTest {
         isCordoned("a");
         hasTaint("b", "node.kubernetes.io/not-ready", "NoExecute");
         takesPods("c");
-        assertThat(ClusterZones.of(nodes)).containsExactly("c", "a", "b");
+        assertThat(ClusterTopology.of(nodes).zones()).containsExactly("c", "a", "b");
     }
 
     @Test
     void shouldListReservedZonesIfThereAreNoOthers() {
         hasTaint("b", "dedicated", "NoSchedule");
         hasTaint("a", "dedicated", "NoSchedule");
-        assertThat(ClusterZones.of(nodes)).containsExactly("a", "b");
-        assertThat(ClusterZones.of(List.of(
-                        new NodeBuilder().withNewMetadata().endMetadata().build())))
-                .isEmpty();
+        assertThat(ClusterTopology.of(nodes).zones()).containsExactly("a", "b");
+    }
+
+    @Test
+    void shouldCountTheNodesThatAreNotReserved() {
+        takesPods("a", "a");
+        isCordoned("a");
+        hasTaint("a", "node-role.kubernetes.io/control-plane", "NoSchedule");
+        nodes.add(new NodeBuilder().withNewMetadata().endMetadata().build());
+
+        assertThat(ClusterTopology.of(nodes)).isEqualTo(new ClusterTopology(List.of("a"), 4));
     }
 }
