@@ -13,9 +13,9 @@ import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -100,7 +100,8 @@ public final class CatalogueAttributeLists implements AttributeLists {
     }
 
     private CompletionStage<Void> keep(AttributeList list) {
-        if (Set.copyOf(list.names()).size() < list.names().size()) {
+        // Set.copyOf would take quadratic time, because short names have adjacent hash codes.
+        if (new HashSet<>(list.names()).size() < list.names().size()) {
             return CompletableFuture.failedFuture(ApiError.validation(
                     "One or more parameter values were invalid: An attribute list contains a duplicate name"));
         }

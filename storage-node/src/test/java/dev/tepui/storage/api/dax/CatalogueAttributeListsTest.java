@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class CatalogueAttributeListsTest {
     private static final List<String> NAMES = List.of("state", "total");
@@ -124,6 +125,17 @@ class CatalogueAttributeListsTest {
     @Test
     void shouldRejectAListWithADuplicateName() {
         assertRejects(() -> lists.number(List.of("a", "a")), ApiError.Type.VALIDATION, "duplicate name");
+    }
+
+    /** A hash table with linear probing would need minutes for these names. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldCheckNamesWithAdjacentHashCodesInBoundedTime() {
+        List<String> names = IntStream.range(0, 250_000)
+                .mapToObj(i -> new String(new char[] {(char) ('a' + i / 500), (char) ('a' + i % 500)}))
+                .toList();
+
+        assertRejects(() -> lists.number(names), ApiError.Type.VALIDATION, "too many different");
     }
 
     /** One item can have this many names, but it must not use up the space of all other lists. */
