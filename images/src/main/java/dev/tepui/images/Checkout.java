@@ -31,7 +31,7 @@ public record Checkout(Path root) {
         return file;
     }
 
-    /** The jars of a directory, sorted by name. Tepui's come first, because one replaces a class of JRaft. */
+    /** The jars of a directory, sorted by name. Tepui's come first, because one replaces classes of JRaft. */
     List<Path> jars(String directory) {
         try (Stream<Path> files = Files.walk(built(directory))) {
             return files.filter(file -> file.toString().endsWith(".jar"))

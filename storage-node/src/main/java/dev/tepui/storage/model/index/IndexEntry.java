@@ -8,6 +8,7 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.TableDefinition.ProjectionType;
 import dev.tepui.storage.model.table.VectorKey;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
@@ -45,9 +46,16 @@ public record IndexEntry(KeyCodec.Key key, ItemVersion projected) {
      */
     public static IndexEntry ofStored(IndexSchema schema, KeyCodec codec, byte[] item) {
         Map<String, AttributeValue> needed =
-                ItemCodec.attributes(item, storesItemsUnchanged(schema) ? schema::isInEntryKey : schema::projects);
+                storesItemsUnchanged(schema) ? keysOf(schema, item) : ItemCodec.attributes(item, schema::projects);
         ItemVersion projected = project(schema, ItemVersion.of(item), needed);
         return projected.exists() ? new IndexEntry(codec.encode(needed), projected) : null;
+    }
+
+    /** Searches for each key, which unlike a filter creates no string for each of the item's names. */
+    private static Map<String, AttributeValue> keysOf(IndexSchema schema, byte[] item) {
+        Map<String, AttributeValue> keys = new HashMap<>();
+        schema.entryKeyNames().forEach(key -> keys.computeIfAbsent(key, name -> ItemCodec.attribute(item, name)));
+        return keys;
     }
 
     private static boolean storesItemsUnchanged(IndexSchema schema) {

@@ -134,8 +134,16 @@ public record IndexSchema(
                 || projection.nonKeyAttributes().contains(attribute);
     }
 
+    /** The names in the index key and the table key. */
+    public List<String> entryKeyNames() {
+        return Stream.of(partition, sort, tableKey)
+                .flatMap(List::stream)
+                .map(AttributeDefinition::name)
+                .toList();
+    }
+
     /** Whether an attribute is part of the index key or the table key. */
-    public boolean isInEntryKey(String attribute) {
+    private boolean isInEntryKey(String attribute) {
         return isAmong(partition, attribute) || isAmong(sort, attribute) || isAmong(tableKey, attribute);
     }
 
@@ -151,6 +159,9 @@ public record IndexSchema(
         }
         if (attribute.equals(vector.attribute())) {
             return vector.problem(value);
+        }
+        if (!isAmong(partition, attribute) && !isAmong(vector.filters(), attribute)) {
+            return null;
         }
         return searchAttributes()
                 .filter(searched -> searched.name().equals(attribute))
