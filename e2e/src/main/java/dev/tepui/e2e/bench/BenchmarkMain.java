@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *   <li>{@code targets}, or its alias {@code aims}, does so only for workloads that have a performance target;
  *   <li>{@code peers} and {@code peers-long} compare Tepui with etcd and dynalite;
  *   <li>{@code variants} compares three members with etcd and with the {@link Variant}s in {@code VARIANTS};
+ *   <li>{@code disks} compares a large table on disks with latency with PostgreSQL;
  *   <li>{@code flat} compares tables of different sizes;
  *   <li>{@code cells} compares three cells with one;
  *   <li>{@code tables} compares thousands of tables with one;
@@ -72,6 +73,7 @@ public final class BenchmarkMain {
             case DELIVERIES -> new WriteCosts(size).run(targets);
             case SINKS -> SinkCosts.run(targets, size);
             case ISOLATION -> Isolation.run(targets, size);
+            case DISKS -> new DiskLatencies(size).run(targets);
             case ITEMS -> new TableSizeScaling(size).run(targets.tepui(1));
             case CELLS -> CellScaling.run(targets, size);
             case TABLES -> TableCountScaling.run(targets, size);

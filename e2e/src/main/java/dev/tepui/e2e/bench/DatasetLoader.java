@@ -36,8 +36,17 @@ final class DatasetLoader {
 
     /** Writes the items starting at {@code first}, and waits until the table's item count includes them all. */
     void fill(Dataset data, long first) throws IOException {
+        fill(data, data.load(), first);
+    }
+
+    /** Like {@link #fill(Dataset, long)}, with all of these items. */
+    void fill(RandomItems items) throws IOException {
+        fill(items.keys(), items.load(), 0);
+    }
+
+    private void fill(Dataset data, Workload writes, long first) throws IOException {
         long batches = (data.items() - first) / Dataset.BATCH;
-        new LoadGenerator(target.address(), client.apply(data.load()), first / Dataset.BATCH)
+        new LoadGenerator(target.address(), client.apply(writes), first / Dataset.BATCH)
                 .retryingThrottled()
                 .run(Load.of(batches, CONNECTIONS, PATIENCE));
         awaitItems(data);

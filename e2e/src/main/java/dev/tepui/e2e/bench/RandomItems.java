@@ -27,6 +27,11 @@ record RandomItems(Dataset keys, Instant expires) {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
+    /** Text that does not compress. */
+    static String text(int characters) {
+        return TEXT.substring(0, characters);
+    }
+
     /** The number of requests of {@link #load} that write every item. */
     long batches() {
         return keys.items() / Dataset.BATCH;

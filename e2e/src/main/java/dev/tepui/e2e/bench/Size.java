@@ -36,6 +36,8 @@ record Size(
         SINKS,
         /** A small client beside other tables' load and background work, against the client alone. */
         ISOLATION,
+        /** A large table on disks with latency: Tepui against its variants and PostgreSQL. */
+        DISKS,
         /** One target at increasing table sizes. */
         ITEMS,
         /** Three cells against one. */
@@ -152,6 +154,18 @@ record Size(
 
     /** Smoke test of {@link #ISOLATION}. */
     static final Size ISOLATION_SMOKE = new Size(Subject.ISOLATION, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
+    /** A table that exceeds the block cache, on disks with latency. */
+    static final Size DISKS = new Size(
+            Subject.DISKS,
+            new WarmUp(Duration.ofSeconds(15), Duration.ofSeconds(75)),
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(5),
+            List.of(96),
+            List.of(800_000L));
+
+    /** Smoke test of {@link #DISKS}. */
+    static final Size DISKS_SMOKE = new Size(Subject.DISKS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
     /** One member at increasing table sizes. */
     static final Size FLAT =
@@ -304,6 +318,8 @@ record Size(
             case "sinks-smoke" -> SINKS_SMOKE;
             case "isolation" -> ISOLATION;
             case "isolation-smoke" -> ISOLATION_SMOKE;
+            case "disks" -> DISKS;
+            case "disks-smoke" -> DISKS_SMOKE;
             case "flat" -> FLAT;
             case "flat-smoke" -> FLAT_SMOKE;
             case "cells" -> CELLS;
@@ -335,9 +351,9 @@ record Size(
             default ->
                 throw new IllegalArgumentException(
                         "unknown SIZE " + name + "; use full, smoke, vectors-fewer, data-less, peers-long, variants,"
-                                + " or one of peers, targets, flat, cells, tables, data, transactions, deliveries,"
-                                + " sinks, freshness, backups, bulk, security, global, dax, isolation, vectors and"
-                                + " graph, optionally with the suffix -smoke");
+                                + " or one of peers, disks, targets, flat, cells, tables, data, transactions,"
+                                + " deliveries, sinks, freshness, backups, bulk, security, global, dax, isolation,"
+                                + " vectors and graph, optionally with the suffix -smoke");
         };
     }
 }

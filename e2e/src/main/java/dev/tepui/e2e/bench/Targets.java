@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -191,6 +192,29 @@ final class Targets implements AutoCloseable {
         StandalonePool pool = StandalonePool.start(
                 variant.checkout(), work.resolve(name), members, options, addresses -> environment);
         return new ManagedPool(pool, variant.checkout(), options);
+    }
+
+    /**
+     * A new pool of three members with {@linkplain StandalonePool#attachFaultyDisk adjustable disks}. The caller closes
+     * it.
+     */
+    ManagedPool poolWithFaultyDisks(Variant variant) {
+        List<String> options = memberOptions(variant.checkout());
+        StandalonePool pool = StandalonePool.prepare(
+                work.resolve("disks-" + restartablePools++), 3, addresses -> variant.environment());
+        try {
+            IntStream.range(0, 3).forEach(pool::attachFaultyDisk);
+            pool.start(variant.checkout(), options);
+        } catch (RuntimeException e) {
+            pool.close();
+            throw e;
+        }
+        return new ManagedPool(pool, variant.checkout(), options);
+    }
+
+    /** A new PostgreSQL cluster with a table of this size. The caller closes it. */
+    PostgresCluster postgres(long items) throws IOException {
+        return PostgresCluster.start(items, work);
     }
 
     /** A new Kafka broker. The caller closes it. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -72,6 +73,13 @@ public final class FaultyDisk {
     /** The environment variables that give a process this disk. */
     public Map<String, String> environment() {
         return environment;
+    }
+
+    /** Like {@link #environment()}, for another database whose table files have this text in their paths. */
+    public Map<String, String> environment(String tablePaths) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.put("FAULTY_DISK_TABLES", tablePaths);
+        return all;
     }
 
     /** Adds a latency to every sync and read, and ends a hang. */

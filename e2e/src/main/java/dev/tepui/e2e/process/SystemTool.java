@@ -14,13 +14,13 @@ public final class SystemTool {
     }
 
     /**
-     * Runs a command and blocks until it exits.
+     * Runs a command, blocks until it exits, and returns its output.
      *
      * @param input the standard input; it must be small, because it is written before any output is read
      * @param command the binary and its arguments
      * @throws MissingPrerequisiteException if the binary is missing or exits with a non-zero code
      */
-    public static void runWithInput(String input, String... command) {
+    public static String runWithInput(String input, String... command) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -30,6 +30,7 @@ public final class SystemTool {
             if (process.waitFor() != 0) {
                 throw new MissingPrerequisiteException(String.join(" ", List.of(command)) + ": " + output.strip());
             }
+            return output;
         } catch (IOException e) {
             throw new MissingToolException("cannot run " + command[0] + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {

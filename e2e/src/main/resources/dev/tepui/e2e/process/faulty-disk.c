@@ -1,5 +1,6 @@
-// The library that FaultyDisk preloads into a process. It delays syncs, and reads of RocksDB's table files.
+// The library that FaultyDisk preloads into a process. It delays syncs, and reads of table files.
 // FAULTY_DISK names a file with a struct delays, which FaultyDisk changes while the process runs.
+// The paths of table files contain FAULTY_DISK_TABLES, which defaults to RocksDB's suffix.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -38,7 +39,8 @@ static int is_table(int fd) {
     if (kinds[fd] == UNKNOWN) {
         char link[32], path[4096] = {0};
         snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-        kinds[fd] = readlink(link, path, sizeof path - 1) > 0 && strstr(path, ".sst") ? TABLE : OTHER;
+        const char *tables = getenv("FAULTY_DISK_TABLES") ?: ".sst";
+        kinds[fd] = readlink(link, path, sizeof path - 1) > 0 && strstr(path, tables) ? TABLE : OTHER;
     }
     return kinds[fd] == TABLE;
 }

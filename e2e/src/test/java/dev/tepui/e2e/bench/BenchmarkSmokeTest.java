@@ -81,6 +81,16 @@ class BenchmarkSmokeTest {
 
     @Slow
     @Test
+    void shouldCompareSlowDisksWithPostgresql() throws IOException {
+        Prerequisites.orSkip(PostgresCluster::binaries);
+
+        assertThat(report(Size.DISKS_SMOKE))
+                .containsPattern("\\| Updates/s, 1 ms( \\| [1-9][^|]+\\)){2} \\|")
+                .contains("| PostgreSQL ", "beside puts of 60 KB |");
+    }
+
+    @Slow
+    @Test
     void shouldMeasureATableThatGrows() throws IOException {
         assertThat(report(Size.FLAT_SMOKE))
                 .contains("| 1,000 | Query |", "| 10,000 | Query |", "| 10,000 | UpdateItem |");
