@@ -13,7 +13,7 @@
 
   <properties>
     <unpublished>true</unpublished>
-    <!-- build/dist sets this to true on a machine that cannot build images. -->
+    <!-- build/test sets this to true when it has already built the images. -->
     <images.skip>false</images.skip>
   </properties>
 

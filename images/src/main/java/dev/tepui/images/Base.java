@@ -1,5 +1,8 @@
 package dev.tepui.images;
 
+import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
+import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,14 +18,38 @@ import java.util.TreeMap;
  * The base layers that both images share: the system libraries and the Java runtime. Nodes and registries store each
  * layer only once.
  *
+ * @param image the image that provides them instead, in a form that Jib accepts; null if there is none
  * @param packages the Debian packages that contribute files, sorted by name
  * @param layers the layers, from the bottom up
  */
-record Base(List<DebianPackage> packages, List<FileEntriesLayer> layers) {
+record Base(String image, List<DebianPackage> packages, List<FileEntriesLayer> layers) {
     /** Home of the runtime in the images. */
     static final String JAVA = "/opt/java";
 
     private static final String SYSTEM_FILES = "/dev/tepui/images/system/";
+
+    /** Uses an image with glibc and libstdc++ that has Java on its PATH. */
+    static Base of(String image) {
+        return new Base(image, List.of(), List.of());
+    }
+
+    /** Starts the description of an image that runs the plan on this base. */
+    JibContainerBuilder start(ImagePlan plan) throws InvalidImageReferenceException {
+        List<String> entrypoint = new ArrayList<>(plan.entrypoint());
+        Map<String, String> variables = new TreeMap<>(plan.environment());
+        // File names in UTF-8; this locale is built into glibc.
+        variables.put("LANG", "C.UTF-8");
+        if (image == null) {
+            variables.put("JAVA_HOME", JAVA);
+            variables.put("PATH", JAVA + "/bin");
+        } else {
+            entrypoint.set(0, "java");
+        }
+        return (image == null ? Jib.fromScratch() : Jib.from(image))
+                .setFileEntriesLayers(layers)
+                .setEntrypoint(entrypoint)
+                .setEnvironment(variables);
+    }
 
     /**
      * Builds the base layers.
@@ -49,6 +76,7 @@ record Base(List<DebianPackage> packages, List<FileEntriesLayer> layers) {
         // Vulnerability scanners read the distribution release from this file.
         copy(DebianPackage.OS_RELEASE, system.resolve("etc/os-release"));
         return new Base(
+                null,
                 List.copyOf(packages.values()),
                 List.of(Layers.tree("system", system, "/"), Layers.tree("java", java, JAVA)));
     }

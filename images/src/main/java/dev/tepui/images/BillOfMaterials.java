@@ -36,7 +36,7 @@ final class BillOfMaterials {
 
     /** Writes the SBOM of the image with the digest {@code sha256:…}. */
     static void write(ImagePlan plan, Base base, String digest, Path target) {
-        List<Component> platform = new ArrayList<>(List.of(jdk()));
+        List<Component> platform = new ArrayList<>(List.of(base.image() == null ? jdk() : baseImage(base.image())));
         base.packages().forEach(each -> platform.add(component(each)));
         write(image(plan, digest), plan.billOfMaterials(), plan.jars(), platform, target);
     }
@@ -172,6 +172,15 @@ final class BillOfMaterials {
         image.setDescription(plan.title());
         image.setBomRef("image");
         image.addHash(new Hash(Hash.Algorithm.SHA_256, digest.substring(digest.indexOf(':') + 1)));
+        return image;
+    }
+
+    private static Component baseImage(String reference) {
+        Component image = new Component();
+        image.setType(Component.Type.CONTAINER);
+        image.setName(reference);
+        image.setDescription("The base image, whose contents are not listed");
+        image.setBomRef("base-image");
         return image;
     }
 

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * The contents and configuration of an image.
@@ -36,15 +35,6 @@ record ImagePlan(
     static final String APP = "/app";
 
     static final String JAVA_PROGRAM = Base.JAVA + "/bin/java";
-
-    Map<String, String> allVariables() {
-        Map<String, String> all = new TreeMap<>(environment);
-        all.put("JAVA_HOME", Base.JAVA);
-        all.put("PATH", Base.JAVA + "/bin");
-        // File names in UTF-8; this locale is built into glibc.
-        all.put("LANG", "C.UTF-8");
-        return all;
-    }
 
     Map<String, String> labels() {
         return Map.of(

@@ -3,7 +3,6 @@ package dev.tepui.images;
 import com.google.cloud.tools.jib.api.CacheDirectoryCreationException;
 import com.google.cloud.tools.jib.api.Containerizer;
 import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
-import com.google.cloud.tools.jib.api.Jib;
 import com.google.cloud.tools.jib.api.JibContainer;
 import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.RegistryException;
@@ -35,19 +34,21 @@ final class Images {
 
     private final Machine machine = Machine.current();
     private final Checkout checkout;
+    /** Null on a base image. */
     private final Path java;
+
     private final Path work;
     private final Path target;
     private final Path rocksLibrary;
     private final Base base;
 
-    private Images(Checkout checkout, Path java, Path work, Path target) {
+    private Images(Checkout checkout, Path java, String baseImage, Path work, Path target) {
         this.checkout = checkout;
         this.java = java;
-        this.work = work;
-        this.target = target;
+        this.work = Staging.emptyDirectory(work);
+        this.target = Staging.emptyDirectory(target);
         rocksLibrary = StorageNodeImage.rocksLibrary(checkout, machine, work);
-        base = Base.build(java, work, List.of(rocksLibrary));
+        base = baseImage == null ? Base.build(java, work, List.of(rocksLibrary)) : Base.of(baseImage);
     }
 
     /**
@@ -58,9 +59,12 @@ final class Images {
      * @param target the output directory; it is recreated
      */
     static Images prepare(Checkout checkout, Path java, Path work, Path target) {
-        Staging.emptyDirectory(work);
-        Staging.emptyDirectory(target);
-        return new Images(checkout, java, work, target);
+        return new Images(checkout, java, null, work, target);
+    }
+
+    /** Like {@link #prepare}, but takes nothing from this machine, so it works on any system. See {@link Base#of}. */
+    static Images onBaseImage(Checkout checkout, String baseImage, Path work, Path target) {
+        return new Images(checkout, null, baseImage, work, target);
     }
 
     /** Builds the image of the operator and its bill of materials. */
@@ -75,6 +79,10 @@ final class Images {
      */
     Built storageNode(Path aotCache) {
         ImagePlan plan = StorageNodeImage.plan(checkout, rocksLibrary, work);
+        if (java == null) {
+            // Only the JVM that has created a cache accepts it.
+            return build(plan);
+        }
         if (!Files.exists(aotCache)) {
             AotCache.create(checkout, plan, java, work.resolve("training"), aotCache);
         }
@@ -89,7 +97,7 @@ final class Images {
         try {
             Containerizer containerizer = Containerizer.to(
                             TarImage.at(layout).named(plan.name().toString()))
-                    .setOfflineMode(true)
+                    .setOfflineMode(base.image() == null)
                     .setBaseImageLayersCache(work.resolve("cache"))
                     .setApplicationLayersCache(work.resolve("cache"));
             JibContainer container = container(plan).containerize(containerizer);
@@ -111,16 +119,13 @@ final class Images {
         }
     }
 
-    private JibContainerBuilder container(ImagePlan plan) {
-        JibContainerBuilder container = Jib.fromScratch()
+    private JibContainerBuilder container(ImagePlan plan) throws InvalidImageReferenceException {
+        JibContainerBuilder container = base.start(plan)
                 .setFormat(ImageFormat.OCI)
                 .setPlatforms(Set.of(new Platform(machine.architecture(), "linux")))
                 .setUser(ImagePlan.USER)
-                .setEntrypoint(plan.entrypoint())
-                .setEnvironment(plan.allVariables())
                 .setExposedPorts(plan.ports().stream().map(Port::tcp).collect(Collectors.toSet()))
                 .setLabels(plan.labels());
-        base.layers().forEach(container::addFileEntriesLayer);
         plan.programLayers().forEach(container::addFileEntriesLayer);
         return container;
     }

@@ -10,12 +10,11 @@ record Machine(String architecture, String rocksLibrary) {
 
     /** Returns this machine's architecture; throws if it is not supported. */
     static Machine current() {
-        String name = System.getProperty("os.name") + " " + System.getProperty("os.arch");
+        String name = System.getProperty("os.arch");
         return switch (name) {
-            case "Linux amd64" -> new Machine("amd64", "librocksdbjni-linux64.so");
-            case "Linux aarch64" -> new Machine("arm64", "librocksdbjni-linux-aarch64.so");
-            default ->
-                throw new IllegalStateException("building images requires Linux on amd64 or aarch64, not " + name);
+            case "amd64", "x86_64" -> new Machine("amd64", "librocksdbjni-linux64.so");
+            case "aarch64" -> new Machine("arm64", "librocksdbjni-linux-aarch64.so");
+            default -> throw new IllegalStateException("building images requires amd64 or aarch64, not " + name);
         };
     }
 }

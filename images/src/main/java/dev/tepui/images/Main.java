@@ -12,7 +12,7 @@ public final class Main {
     private Main() {}
 
     /**
-     * Builds the images and prints their locations.
+     * Builds the images, on the one in the variable {@code BASE_IMAGE} if it is set, and prints their locations.
      *
      * @param arguments the checkout, and a directory whose subdirectories {@code java}, {@code work} and {@code images}
      *     are recreated; the last holds the results
@@ -21,8 +21,17 @@ public final class Main {
         Checkout checkout = new Checkout(Path.of(arguments[0]));
         Path directory = Path.of(arguments[1]).toAbsolutePath();
         Path java = directory.resolve("java");
-        JavaRuntime.link(java);
-        Images images = Images.prepare(checkout, java, directory.resolve("work"), directory.resolve("images"));
+        Path work = directory.resolve("work");
+        Path target = directory.resolve("images");
+        String baseImage = System.getenv().getOrDefault("BASE_IMAGE", "");
+        Images images;
+        if (baseImage.isEmpty()) {
+            JavaRuntime.link(java);
+            images = Images.prepare(checkout, java, work, target);
+        } else {
+            Staging.delete(java);
+            images = Images.onBaseImage(checkout, baseImage, work, target);
+        }
         Path aotCache = directory.resolve("storage-node.aot");
         Files.deleteIfExists(aotCache);
         for (Images.Built image : List.of(images.operator(), images.storageNode(aotCache))) {

@@ -10,8 +10,8 @@ public final class ReleaseFiles {
     private ReleaseFiles() {}
 
     /**
-     * Builds the chart, the manifest and the portable archive. If {@link Main} has built the images, it also copies
-     * them and builds the archive with their Java runtime.
+     * Builds the chart, the manifest and the portable archive, and copies the images. If {@link Main} has linked a Java
+     * runtime, it also builds the archive with that.
      *
      * @param arguments the checkout, the directory that {@link Main} builds in, and the output directory
      */
@@ -23,13 +23,13 @@ public final class ReleaseFiles {
 
         CommandArchive archives = new CommandArchive(checkout, directory.resolve("archives"), target);
         writeBillOfMaterials(archives.portable());
-        Path images = directory.resolve("images");
-        if (Files.isDirectory(images)) {
-            writeBillOfMaterials(archives.withRuntime(directory.resolve("java"), Machine.current()));
-            try (Stream<Path> files = Files.list(images)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Files.copy(file, target.resolve(file.getFileName()));
-                }
+        Path java = directory.resolve("java");
+        if (Files.isDirectory(java)) {
+            writeBillOfMaterials(archives.withRuntime(java, Machine.current()));
+        }
+        try (Stream<Path> files = Files.list(directory.resolve("images"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, target.resolve(file.getFileName()));
             }
         }
     }

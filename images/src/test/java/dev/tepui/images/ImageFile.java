@@ -27,9 +27,9 @@ record ImageFile(ImageName name, Path tarball) {
     private static final Checkout CHECKOUT = Checkout.aroundModule();
 
     /** Unpacking takes seconds, so it is done once for all tests. */
-    private static final Map<ImageName, Path> ROOTS = new ConcurrentHashMap<>();
+    private static final Map<Path, Path> ROOTS = new ConcurrentHashMap<>();
 
-    private static final Map<ImageName, List<TarArchiveEntry>> ENTRIES = new ConcurrentHashMap<>();
+    private static final Map<Path, List<TarArchiveEntry>> ENTRIES = new ConcurrentHashMap<>();
 
     static ImageFile operator() {
         return of(CHECKOUT.operatorName());
@@ -64,12 +64,12 @@ record ImageFile(ImageName name, Path tarball) {
 
     /** All entries of the image's layers. */
     List<TarArchiveEntry> entries() {
-        return ENTRIES.computeIfAbsent(name, any -> readEntries());
+        return ENTRIES.computeIfAbsent(tarball, any -> readEntries());
     }
 
     /** The root file system, unpacked into a directory next to the tarball. */
     Path root() {
-        return ROOTS.computeIfAbsent(name, any -> unpack());
+        return ROOTS.computeIfAbsent(tarball, any -> unpack());
     }
 
     private List<TarArchiveEntry> readEntries() {

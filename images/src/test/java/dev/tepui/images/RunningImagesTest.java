@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the operator and the storage node run with only the contents of their images. */
 @Tag("system")
@@ -30,8 +31,29 @@ class RunningImagesTest {
     @Test
     void aStorageNodeShouldServeAndStop() throws Exception {
         // In this mode, the JVM exits if it cannot use the AOT cache.
-        Map<String, String> variables = Map.of("TEPUI_ADDRESS", ADDRESS, "JAVA_TOOL_OPTIONS", "-XX:AOTMode=on");
-        try (Container node = Container.start(ImageFile.storageNode(), List.of("/tmp", "/var/lib/tepui"), variables)) {
+        assertServesAndStops(
+                ImageFile.storageNode(), Map.of("TEPUI_ADDRESS", ADDRESS, "JAVA_TOOL_OPTIONS", "-XX:AOTMode=on"));
+    }
+
+    /** The operator's image stands in for a public one with Java. */
+    @Test
+    void aStorageNodeShouldRunOnABaseImageFromAFile(@TempDir Path directory) throws Exception {
+        String base = "tar://" + ImageFile.operator().tarball();
+
+        Images.Built built = Images.onBaseImage(
+                        Checkout.aroundModule(), base, directory.resolve("work"), directory.resolve("images"))
+                .storageNode(directory.resolve("unused.aot"));
+
+        ImageFile image = new ImageFile(built.name(), built.tarball());
+        assertThat(ImageFileTest.texts(image.config().path("Entrypoint")))
+                .startsWith("java")
+                .noneMatch(option -> option.contains("AOTCache"));
+        assertThat(built.billOfMaterials()).content().contains(base).doesNotContain("pkg:deb/");
+        assertServesAndStops(image, Map.of("TEPUI_ADDRESS", ADDRESS));
+    }
+
+    private static void assertServesAndStops(ImageFile image, Map<String, String> variables) throws Exception {
+        try (Container node = Container.start(image, List.of("/tmp", "/var/lib/tepui"), variables)) {
             await().atMost(START)
                     .failFast(
                             "the node has ended",
