@@ -38,7 +38,7 @@ final class PostgresCluster implements AutoCloseable {
             synchronous_standby_names = 'ANY 1 (*)'
             """;
 
-    /** The server refuses to run as root. A change of the user clears the parent death signal. */
+    /** The server does not run as root. A change of the user clears the parent death signal. */
     private static final List<String> AS_OWNER = "root".equals(System.getProperty("user.name"))
             ? List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--pdeathsig=KILL")
             : List.of();
