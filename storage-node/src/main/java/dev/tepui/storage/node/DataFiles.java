@@ -187,6 +187,10 @@ final class DataFiles implements Engines {
                 closing.add(consensus.monitorDisk(store.databaseDirectory())).task());
         consensus.purgeEarlyWhile(() -> pool.resourcePressure().disk().low());
         tls.watch(scheduler, consensus::renewConnections);
+        NativeHeapTrimmer.task(memory.totalBytes(), scheduler).ifPresent(trimming -> {
+            closing.add(trimming::close);
+            trimming.start();
+        });
     }
 
     @Override
