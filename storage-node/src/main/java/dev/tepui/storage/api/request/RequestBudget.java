@@ -43,11 +43,16 @@ public final class RequestBudget {
             throw reject("The request needs more than the " + (limitBytes >> 20) + " MiB of memory that this member"
                     + " has for large requests. Split it, or give the members more memory");
         }
-        boolean hasPriority = priority.get() == request || priority.compareAndSet(null, request);
-        if (takenBytes.addAndGet(bytes) > (hasPriority ? overdrawnMaxBytes() : limitBytes)) {
+        long total = takenBytes.addAndGet(bytes);
+        if (total > limitBytes && (total > overdrawnMaxBytes() || !claimPriority(request))) {
             takenBytes.addAndGet(-bytes);
             throw reject("Too many concurrent large requests");
         }
+    }
+
+    /** Only a request that needs the priority claims it, so that one whose client has stalled earlier does not. */
+    private boolean claimPriority(Object request) {
+        return priority.get() == request || priority.compareAndSet(null, request);
     }
 
     private ApiError reject(String message) {

@@ -102,13 +102,16 @@ class LargeResponsesTest {
         }
     }
 
-    /** The stalled client holds the memory. Other clients' requests are still processed, except for large reads. */
+    /** Two stalled clients hold the memory. Other clients' requests are still processed, except for large reads. */
     @Test
     void shouldServeWritesAndSmallReadsWhenMemoryIsShort() throws IOException {
         start(24 << 20);
-        try (RawConnection stalled = new RawConnection(server.port(), PATIENCE)) {
+        try (RawConnection stalled = new RawConnection(server.port(), PATIENCE);
+                RawConnection overdrawing = new RawConnection(server.port(), PATIENCE)) {
             stalled.send(batchGet(50));
             await().atMost(PATIENCE).until(() -> server.largeRequestsBytes() > 24 << 20);
+            overdrawing.send(batchGet(30));
+            await().atMost(PATIENCE).until(() -> server.largeRequestsBytes() > 42 << 20);
 
             HttpResponse<String> update = server.call(
                     "UpdateItem",

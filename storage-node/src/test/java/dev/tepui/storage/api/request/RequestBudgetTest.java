@@ -17,9 +17,10 @@ class RequestBudgetTest {
         List<RequestMemory> requests =
                 Stream.generate(() -> holding(MIB)).limit(32).toList();
 
-        assertThatThrownBy(() -> requests.get(1).take(20 * MIB)).hasMessage("Too many concurrent large requests");
-        requests.getFirst().take(20 * MIB);
-        requests.getFirst().release();
+        requests.getLast().take(10 * MIB);
+        assertThatThrownBy(() -> requests.getFirst().take(MIB)).hasMessage("Too many concurrent large requests");
+        requests.getLast().take(10 * MIB);
+        requests.getLast().release();
         requests.get(2).take(20 * MIB);
 
         assertThat(budget.takenBytes()).isEqualTo(51 * MIB);
