@@ -27,10 +27,8 @@ import java.util.stream.Stream;
 
 /** Runs a storage node in a separate process. Each node has its own loopback address, so all use the standard ports. */
 public final class NodeProcess implements AutoCloseable {
-    private static final HttpClient CLIENT = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2))
-            .build();
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     final String address;
     final Path data;

@@ -16,10 +16,8 @@ record Client(String address) {
     /** A pseudo-operation that returns all records of all streams of a table, by shard. */
     static final String STREAM_RECORDS = "StreamRecords";
 
-    private static final HttpClient HTTP = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2))
-            .build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /**
      * Returns an operation's response; an error response has its HTTP status under {@code "status"}. Operations of

@@ -97,10 +97,9 @@ public final class TestServer implements AutoCloseable {
     private final Queue<String> admissions = new ConcurrentLinkedQueue<>();
     private final ManualTime time = new ManualTime();
     private final Admission admission = new Admission(time, 2);
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(5))
-            .build();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private final RequestBudget largeRequests;
     private final ApiServer server;
     private final DaxServer accelerator;
