@@ -16,7 +16,6 @@ final class DiskLatencies {
     private static final int TURNS = 5;
     private static final int LARGE_ITEM_CONNECTIONS = 16;
     private static final Dataset LARGE_ITEMS = new Dataset("documents", 1, 1_000, RandomItems.text(60_000));
-    private static final IdleThreshold SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     /** An operation in the form of each system, and the disk latencies at which it is measured. */
     private record Operation(String name, Workload requests, String sql, List<Integer> latencyMillis) {
@@ -100,7 +99,7 @@ final class DiskLatencies {
             for (Operation operation : List.of(updates, reads)) {
                 size.warmUp().warm(target, target.addresses(), operation.requests(), saturation.connections());
             }
-            SETTLED.await(target);
+            IdleThreshold.POOL_SETTLED.await(target);
         } catch (IOException | RuntimeException e) {
             pool.close();
             throw e;
@@ -125,7 +124,7 @@ final class DiskLatencies {
         }
         measureSmallClient(pool, 1, "updates", updates.requests(), saturation.connections());
         measureSmallClient(pool, 0, "puts of 60 KB", largePuts, LARGE_ITEM_CONNECTIONS);
-        SETTLED.await(pool.managed().target());
+        IdleThreshold.POOL_SETTLED.await(pool.managed().target());
         return null;
     }
 
@@ -133,7 +132,7 @@ final class DiskLatencies {
             throws IOException {
         String row = "Small client's write p50 in ms, " + millis + " ms, ";
         pool.setLatency(millis);
-        SETTLED.await(pool.managed().target());
+        IdleThreshold.POOL_SETTLED.await(pool.managed().target());
         results.add(row + "alone", pool.name(), writeMedianMillis(pool));
         Load load = Load.closed(connections, size.steady().plus(size.steady().dividedBy(10)));
         CompletableFuture<Measurement> loading =

@@ -4,8 +4,8 @@ import dev.tepui.e2e.process.CacheDirectory;
 import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.process.Ports;
+import dev.tepui.e2e.process.SearchPath;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** An etcd cluster of local processes on the loopback interface. Every member syncs its log, as by default. */
 final class EtcdCluster {
@@ -54,14 +53,12 @@ final class EtcdCluster {
      * @throws MissingToolException if there is none
      */
     static Path binary() {
-        Map<String, String> environment = System.getenv();
-        String installed = environment.getOrDefault(
-                        "TEPUI_KUBERNETES", CacheDirectory.resolve("kubernetes").toString()) + "/bin";
-        return Stream.concat(
-                        Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)), Stream.of(installed))
-                .map(each -> Path.of(each, NAME).toAbsolutePath())
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst()
+        String installed =
+                System.getenv()
+                                .getOrDefault(
+                                        "TEPUI_KUBERNETES",
+                                        CacheDirectory.resolve("kubernetes").toString()) + "/bin";
+        return SearchPath.find(NAME, Path.of(installed))
                 .orElseThrow(() -> new MissingToolException("etcd is not installed; run build/install-clients, or put"
                         + " etcd 3.4 or later on the PATH (Debian: etcd-server, conda-forge: etcd)"));
     }

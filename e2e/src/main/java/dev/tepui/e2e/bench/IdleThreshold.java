@@ -12,6 +12,9 @@ import java.util.concurrent.locks.LockSupport;
  * @param within the maximum time to wait
  */
 record IdleThreshold(double share, Duration window, Duration within) {
+    /** The flushes and compactions after a load have ended on a pool of three members. */
+    static final IdleThreshold POOL_SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), Duration.ofMinutes(5));
+
     /** Blocks until the target is idle; throws on timeout. */
     void await(Target target) throws IOException {
         long deadline = System.nanoTime() + within.toNanos();

@@ -32,7 +32,6 @@ final class Isolation {
     private static final int SCANS = 8;
     private static final double SINK_WRITES_PER_SECOND = 500;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final IdleThreshold SETTLED = new IdleThreshold(0.4, Duration.ofSeconds(1), Duration.ofMinutes(5));
     private static final Dataset OTHER = Dataset.customers(10_000).named("other");
 
     private interface Scenario {
@@ -89,7 +88,7 @@ final class Isolation {
         scenarios.keySet().retainAll(selected);
         warmUp();
         for (Scenario scenario : scenarios.values()) {
-            SETTLED.await(pool.target());
+            IdleThreshold.POOL_SETTLED.await(pool.target());
             report.addAlone(client.measure(size.steady()));
             scenario.run();
         }
@@ -146,7 +145,7 @@ final class Isolation {
     private void scans() throws IOException {
         Workload scan = jobTable().scan();
         send(scan, Load.closed(SCANS, size.steady()));
-        SETTLED.await(pool.target());
+        IdleThreshold.POOL_SETTLED.await(pool.target());
         beside("Eight scans of another table", scan, closed(SCANS));
     }
 
@@ -154,7 +153,7 @@ final class Isolation {
         jobTable();
         VerificationPass idle = VerificationPass.run(pool.members(), PATIENCE);
         report.addFigure("Verification of an idle pool", idle.rates(), "");
-        SETTLED.await(pool.target());
+        IdleThreshold.POOL_SETTLED.await(pool.target());
         CompletableFuture<VerificationPass> busy =
                 Concurrently.start(() -> VerificationPass.run(pool.members(), PATIENCE));
         during(
@@ -171,7 +170,7 @@ final class Isolation {
         createIndex(table, "idle").join();
         double perSecond = table.keys().items() / ((System.nanoTime() - startNanos) / 1e9);
         report.addFigure("Index entries/s of a backfill on an idle pool", format("%,.0f", perSecond), "≥ 10,000");
-        SETTLED.await(pool.target());
+        IdleThreshold.POOL_SETTLED.await(pool.target());
         during("An index of another table is backfilled", createIndex(table, "busy"), members(), size.measured());
     }
 
@@ -183,7 +182,7 @@ final class Isolation {
     private void restore() throws IOException {
         Dataset table = jobTable().keys();
         String backup = BackupCosts.backUp(pool.target(), table);
-        SETTLED.await(pool.target());
+        IdleThreshold.POOL_SETTLED.await(pool.target());
         CompletableFuture<?> restored = Concurrently.start(() -> {
             BackupCosts.restore(pool.target(), table, backup);
             return null;
@@ -233,7 +232,7 @@ final class Isolation {
         if (!loaded.contains(large)) {
             new DatasetLoader(pool.target()).create(large.keys());
             fill(large);
-            SETTLED.await(pool.target());
+            IdleThreshold.POOL_SETTLED.await(pool.target());
         }
         StandalonePool members = pool.members();
         int lost = 2;
@@ -295,7 +294,7 @@ final class Isolation {
         if (!loaded.contains(table)) {
             new DatasetLoader(pool.target()).create(table.keys());
             fill(table);
-            SETTLED.await(pool.target());
+            IdleThreshold.POOL_SETTLED.await(pool.target());
         }
         return table;
     }

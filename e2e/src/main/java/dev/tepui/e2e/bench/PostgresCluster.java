@@ -6,6 +6,7 @@ import dev.tepui.e2e.process.FaultyDisk;
 import dev.tepui.e2e.process.MissingPrerequisiteException;
 import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.process.Ports;
+import dev.tepui.e2e.process.SearchPath;
 import dev.tepui.e2e.process.SystemTool;
 import java.io.File;
 import java.io.IOException;
@@ -67,8 +68,7 @@ final class PostgresCluster implements AutoCloseable {
     static Path binaries() {
         File[] releases = Objects.requireNonNullElse(new File("/usr/lib/postgresql").listFiles(), new File[0]);
         return Stream.concat(
-                        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                                .map(Path::of),
+                        SearchPath.directories(),
                         Stream.of(releases)
                                 .sorted(Comparator.reverseOrder())
                                 .map(release -> release.toPath().resolve("bin")))

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.cluster;
 
+import dev.tepui.e2e.process.SearchPath;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,12 +115,7 @@ final class BackgroundProcess {
     }
 
     static boolean hasBinary(String name) {
-        for (String directory : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
-            if (Files.isExecutable(Path.of(directory, name))) {
-                return true;
-            }
-        }
-        return false;
+        return SearchPath.find(name).isPresent();
     }
 
     private static String startTime(ProcessHandle handle) {

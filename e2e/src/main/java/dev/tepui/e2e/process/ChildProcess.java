@@ -3,7 +3,6 @@ package dev.tepui.e2e.process;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -203,13 +202,9 @@ public final class ChildProcess {
     }
 
     private static boolean supportsParentDeathSignal() {
-        for (String directory : System.getenv().getOrDefault("PATH", "/usr/bin").split(File.pathSeparator)) {
-            Path setpriv = Path.of(directory, "setpriv");
-            if (Files.isExecutable(setpriv)) {
-                return helpMentionsDeathSignal(setpriv);
-            }
-        }
-        return false;
+        return SearchPath.find("setpriv")
+                .filter(ChildProcess::helpMentionsDeathSignal)
+                .isPresent();
     }
 
     /** BusyBox has a setpriv too, without this option. */

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -45,8 +43,7 @@ public record ExternalCommand(String name, Map<String, String> environment, Path
 
     /** Whether the binary is on the PATH. */
     public static boolean isInstalled(String name) {
-        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
+        return SearchPath.find(name).isPresent();
     }
 
     /** Skips the test if a tool is not installed. {@code make test-system} fails on such a skip. */

@@ -53,9 +53,9 @@ public final class Terraform {
 
     /** The provider's directory, which conda-forge installs next to the binary; null if it does not exist. */
     private static Path provider() throws IOException {
-        for (String folder : System.getenv().getOrDefault("PATH", "").split(":")) {
-            Path plugins = Path.of(folder).resolveSibling("plugins").resolve("registry.terraform.io/hashicorp/aws");
-            if (Files.isExecutable(Path.of(folder, PROGRAM)) && Files.isDirectory(plugins)) {
+        for (Path folder : SearchPath.directories().toList()) {
+            Path plugins = folder.resolveSibling("plugins").resolve("registry.terraform.io/hashicorp/aws");
+            if (Files.isExecutable(folder.resolve(PROGRAM)) && Files.isDirectory(plugins)) {
                 try (Stream<Path> files = Files.walk(plugins)) {
                     return files.filter(Files::isRegularFile)
                             .map(Path::getParent)
