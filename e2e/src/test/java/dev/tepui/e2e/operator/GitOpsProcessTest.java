@@ -1,3 +1,4 @@
+// This file may be long, because its cases share an operator process, which is slow to start.
 package dev.tepui.e2e.operator;
 
 import static dev.tepui.e2e.operator.OperatorUnderTest.NAMESPACE;

@@ -138,6 +138,11 @@ public record TableDefinition(
      * @param nonKeyAttributes with INCLUDE at least one, otherwise empty
      */
     public record Projection(ProjectionType type, List<String> nonKeyAttributes) {
+        /** Returns a copy whose attributes are sorted by name, as DynamoDB describes them. */
+        public Projection sorted() {
+            return new Projection(type, nonKeyAttributes.stream().sorted().toList());
+        }
+
         /** Whether both projections are equal, ignoring attribute order. */
         public boolean isSameAs(Projection other) {
             return type == other.type && Set.copyOf(nonKeyAttributes).equals(Set.copyOf(other.nonKeyAttributes));

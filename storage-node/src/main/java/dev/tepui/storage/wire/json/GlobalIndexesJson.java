@@ -95,7 +95,7 @@ public final class GlobalIndexesJson {
 
     /** Writes the members IndexName, KeySchema and Projection of an index into a description. */
     public static void describe(JsonOutput out, GlobalIndex index) {
-        writeMembers(out, index, ProjectionJson.sorted(index.projection()));
+        writeMembers(out, index, index.projection().sorted());
     }
 
     private static void writeMembers(JsonOutput out, GlobalIndex index, Projection projection) {

@@ -84,7 +84,7 @@ public final class LocalIndexesJson {
 
     /** Writes the members IndexName, KeySchema and Projection of an index into a description. */
     public static void describe(JsonOutput out, TableDefinition definition, LocalIndex index) {
-        writeMembers(out, definition, index, ProjectionJson.sorted(index.projection()));
+        writeMembers(out, definition, index, index.projection().sorted());
     }
 
     private static void writeMembers(

@@ -32,13 +32,6 @@ final class ProjectionJson {
         return new Projection(known, attributes);
     }
 
-    /** Returns a copy whose attributes are sorted by name, as DynamoDB describes them. */
-    static Projection sorted(Projection projection) {
-        return new Projection(
-                projection.type(),
-                projection.nonKeyAttributes().stream().sorted().toList());
-    }
-
     static void write(JsonOutput out, Projection projection) {
         out.name(MEMBER)
                 .beginObject()

@@ -102,7 +102,7 @@ public final class VectorIndexesJson {
 
     /** Writes all members of an index into a description. */
     public static void describe(JsonOutput out, VectorIndex index) {
-        writeMembers(out, index, ProjectionJson.sorted(index.projection()));
+        writeMembers(out, index, index.projection().sorted());
     }
 
     private static void writeMembers(JsonOutput out, VectorIndex index, Projection projection) {

@@ -1,3 +1,4 @@
+// This file may be long, because it implements three ports on one state under one lock.
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.api.operation.registry.Operations;

@@ -1,3 +1,4 @@
+// This file may be long, because its cases cover one decision and share their steps.
 package dev.tepui.storage.background.archiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,6 +146,7 @@ class PredecessorRecoveryTest {
         String newest = "pools/old/states/" + (Long.MAX_VALUE - version);
         damage(newest);
         assertThatThrownBy(() -> succeed(young)).hasMessageContainingAll(newest, "add old to");
+
         declareOldLost();
 
         assertThat(held(young)).containsExactly("orders");

@@ -271,4 +271,25 @@ final class FakePool {
             time.runUntil(() -> nodes.get(host).membership.phase() == Membership.Phase.MEMBER, 100_000);
         }
     }
+
+    /** Starts these nodes, bootstraps the pool, and gives every group a leader and data. */
+    void startServing(String... hosts) throws IOException {
+        for (String host : hosts) {
+            start(host);
+        }
+        form("uid", hosts);
+        awaitMembers(hosts);
+        groups.values().forEach(group -> {
+            if (group.leader() == null) {
+                group.lead(group.members().getFirst());
+            }
+        });
+        placement = placement.first();
+        // Commit an entry in every group.
+        groups.values().forEach(group -> group.at(group.leader()).addMember(group.leader()));
+        time.pass(5_000);
+        for (String host : hosts) {
+            fill(host);
+        }
+    }
 }

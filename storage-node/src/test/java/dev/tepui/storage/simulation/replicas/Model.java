@@ -1,3 +1,4 @@
+// This file may be long, because it is the reference for every command of a data group.
 package dev.tepui.storage.simulation.replicas;
 
 import dev.tepui.storage.group.statemachine.IndexedTable;
@@ -474,6 +475,7 @@ final class Model {
         return dropped.contains(table) ? null : changesOf(table).changes();
     }
 
+    /** The group's time at the end. */
     long time() {
         return time;
     }
