@@ -31,6 +31,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +53,12 @@ class DefaultHeapProcessTest {
     private static final String KEY = "\"Key\":{\"id\":{\"S\":\"0\"}}";
     private static final long DAX_PUT_ITEM = -2106490455L;
     private static final long DAX_SCAN = -1875390620L;
+
+    /** The errors of a member whose CPU is busy, and of a transaction that meets its own earlier attempt. */
+    private static final Predicate<String> IS_TRANSIENT = Pattern.compile("try again shortly|Too many concurrent"
+                    + "|temporarily unavailable|outcome of the request is unknown"
+                    + "|TransactionInProgress|TransactionConflict")
+            .asPredicate();
 
     @TempDir
     static Path root;
@@ -83,7 +91,7 @@ class DefaultHeapProcessTest {
         assertThat(node.log().lines().filter(line -> line.contains("OutOfMemoryError")))
                 .isEmpty();
         assertThat(node.isAlive()).isTrue();
-        await().atMost(PATIENCE).until(() -> put(NUMBER).equals("{}"));
+        assertThat(put(NUMBER)).isEqualTo("{}");
     }
 
     @AfterAll
@@ -198,7 +206,7 @@ class DefaultHeapProcessTest {
 
         assertThat(responses.stream().map(CompletableFuture::join))
                 .contains("{}")
-                .allMatch(response -> response.equals("{}") || response.contains(THROTTLED));
+                .allMatch(IS_TRANSIENT.or("{}"::equals));
     }
 
     @Test
@@ -219,7 +227,9 @@ class DefaultHeapProcessTest {
                 100,
                 id -> "{\"Statement\":\"INSERT INTO heap VALUE {'id':'s" + id + "','v':[" + times(4000, "1") + "]}\"}");
 
-        assertThat(call("ExecuteTransaction", "{\"TransactStatements\":[" + statements + "]}"))
+        assertThat(call(
+                        "ExecuteTransaction",
+                        "{\"ClientRequestToken\":\"s\",\"TransactStatements\":[" + statements + "]}"))
                 .contains("Responses");
     }
 
@@ -376,8 +386,13 @@ class DefaultHeapProcessTest {
         return call("PutItem", "{" + TABLE + ",\"Item\":" + item(0, value) + "}");
     }
 
+    /** Retries as an SDK does, because these requests take seconds if other processes use the CPU. */
     private static String call(String operation, String body) {
-        return send(operation, gzip(body)).join();
+        byte[] gzipped = gzip(body);
+        return await(operation)
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .until(() -> send(operation, gzipped).join(), IS_TRANSIENT.negate());
     }
 
     private static CompletableFuture<String> send(String operation, byte[] gzipped) {

@@ -3,7 +3,6 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledges nothing that it cannot persist, and recovers when space is freed.
  */
 @SystemTest
-@Independent
 @Timeout(240)
 class FullDiskProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

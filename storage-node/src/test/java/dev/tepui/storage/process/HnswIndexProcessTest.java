@@ -3,7 +3,6 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.group.vector.ClusteredVectors;
 import dev.tepui.storage.property.Seed;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * without it. The index survives a restart, and its file is deleted with the table.
  */
 @SystemTest
-@Independent
 @Timeout(300)
 class HnswIndexProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -5,7 +5,6 @@ import static dev.tepui.storage.process.PoolOfProcesses.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolState;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The drill of a namespace deletion: all members get SIGTERM under writes, and only the object store remains. */
 @SystemTest
-@Independent
 class OrderlyShutdownProcessTest {
     private static final long SECOND_MILLIS = 1_000;
 

@@ -5,7 +5,6 @@ import static dev.tepui.storage.process.PoolOfProcesses.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.property.Seed;
 import io.vertx.core.json.JsonArray;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Drecovery.rounds=20} runs 20 rounds.
  */
 @SystemTest
-@Independent
 class RecoveryProcessTest {
     private static final int ROUNDS = Integer.getInteger("recovery.rounds", 1);
     private static final int RESTORES = 3;

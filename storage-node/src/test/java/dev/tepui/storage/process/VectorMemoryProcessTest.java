@@ -3,7 +3,6 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Independent;
 import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node whose vector memory fills up: no data is lost, the node does not crash, and deletions free memory. */
 @SystemTest
-@Independent
 @Timeout(200)
 class VectorMemoryProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
