@@ -14,9 +14,10 @@ final class SharedRealCluster implements ParameterResolver, TestExecutionExcepti
             set +e +o pipefail
             kubectl get nodes,pods,pvc --all-namespaces 2>&1 --no-headers
             kubectl get events --all-namespaces --field-selector type=Warning --no-headers 2>&1 | tail -n 10
+            kubectl logs --namespace tepui-system deployment/tepui-operator 2>&1 | grep -E 'WARN|ERROR' | tail -n 10
             kubectl logs --namespace tepui-system deployment/tepui-operator --tail 10 2>&1
             kubectl get storagepools,tables.tepui.dev --all-namespaces -o jsonpath='{range .items[*]}{.kind} \
-            {.metadata.name} {.status.conditions[?(@.type=="Ready")].message}{"\\n"}{end}' 2>&1
+            {.metadata.name} {.metadata.finalizers} {.status.conditions[?(@.type=="Ready")].message}{"\\n"}{end}' 2>&1
             exit 0""";
 
     private static final ExtensionContext.Namespace NAMESPACE =
