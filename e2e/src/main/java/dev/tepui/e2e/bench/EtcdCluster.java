@@ -53,12 +53,7 @@ final class EtcdCluster {
      * @throws MissingToolException if there is none
      */
     static Path binary() {
-        String installed =
-                System.getenv()
-                                .getOrDefault(
-                                        "TEPUI_KUBERNETES",
-                                        CacheDirectory.resolve("kubernetes").toString()) + "/bin";
-        return SearchPath.find(NAME, Path.of(installed))
+        return SearchPath.find(NAME, CacheDirectory.kubernetes().resolve("bin"))
                 .orElseThrow(() -> new MissingToolException("etcd is not installed; run build/install-clients, or put"
                         + " etcd 3.4 or later on the PATH (Debian: etcd-server, conda-forge: etcd)"));
     }

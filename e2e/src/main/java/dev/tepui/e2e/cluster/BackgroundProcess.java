@@ -45,7 +45,7 @@ final class BackgroundProcess {
     /** Starts the process by running {@link Main} with the argument {@code run}. */
     ProcessHandle start() {
         List<String> command = new ArrayList<>();
-        if (hasBinary("setsid")) {
+        if (SearchPath.find("setsid").isPresent()) {
             command.add("setsid");
         } else {
             command.add("nohup");
@@ -112,10 +112,6 @@ final class BackgroundProcess {
             Thread.currentThread().interrupt();
             return !handle.isAlive();
         }
-    }
-
-    static boolean hasBinary(String name) {
-        return SearchPath.find(name).isPresent();
     }
 
     private static String startTime(ProcessHandle handle) {

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.cluster;
 
+import dev.tepui.e2e.process.SearchPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -121,10 +122,10 @@ final class QuickstartOutput {
 
     private static String missingClients() {
         StringBuilder text = new StringBuilder();
-        if (!BackgroundProcess.hasBinary("kubectl")) {
+        if (SearchPath.find("kubectl").isEmpty()) {
             text.append("\nkubectl is not installed (Debian package kubernetes-client).");
         }
-        if (!BackgroundProcess.hasBinary("aws")) {
+        if (SearchPath.find("aws").isEmpty()) {
             text.append("\nThe AWS CLI is not installed (Debian package awscli).");
         }
         return text.isEmpty() ? "" : text.append('\n').toString();

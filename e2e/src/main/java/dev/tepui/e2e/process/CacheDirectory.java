@@ -12,4 +12,10 @@ public final class CacheDirectory {
         Path cache = variable.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(variable);
         return cache.resolve("tepui").resolve(path);
     }
+
+    /** Returns the directory of the Kubernetes binaries and etcd, which {@code TEPUI_KUBERNETES} overrides. */
+    public static Path kubernetes() {
+        String variable = System.getenv().getOrDefault("TEPUI_KUBERNETES", "");
+        return variable.isBlank() ? resolve("kubernetes") : Path.of(variable);
+    }
 }

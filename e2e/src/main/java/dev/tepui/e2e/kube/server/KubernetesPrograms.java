@@ -13,18 +13,12 @@ public final class KubernetesPrograms {
 
     /** The directory that contains the binaries; empty if they are not installed. */
     public static Optional<Path> find() {
-        Path directory = variable("TEPUI_KUBERNETES").orElseGet(() -> CacheDirectory.resolve("kubernetes"));
+        Path directory = CacheDirectory.kubernetes();
         return Optional.of(directory.resolve("bin")).filter(all -> Files.exists(directory.resolve("complete")));
     }
 
     /** The directory of the etcd release that kube-apiserver needs, given the result of {@link #find}. */
     public static Path etcdDirectory(Path binaries) {
         return binaries.resolveSibling("debian/usr/bin");
-    }
-
-    private static Optional<Path> variable(String name) {
-        return Optional.ofNullable(System.getenv(name))
-                .filter(value -> !value.isBlank())
-                .map(Path::of);
     }
 }
