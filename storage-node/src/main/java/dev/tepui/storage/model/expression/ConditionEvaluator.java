@@ -9,10 +9,18 @@ import java.util.Map;
 
 /** Evaluates a condition against an item. Pure. */
 public final class ConditionEvaluator {
+    /** Hashing a collection costs about as much as this many searches by comparing. */
+    private static final int SEARCHES_BY_COMPARING = 3;
+
     private final Map<String, AttributeValue> item;
 
     /** A condition can compare the same two large collections about 2,000 times. Null until it compares any. */
     private Map<AttributeValue, Map<AttributeValue, Boolean>> compared;
+
+    private int searches;
+
+    /** Null until the condition has needed many searches. */
+    private ElementSearch search;
 
     private ConditionEvaluator(Map<String, AttributeValue> item) {
         this.item = item;
@@ -113,7 +121,7 @@ public final class ConditionEvaluator {
         };
     }
 
-    private static boolean contains(AttributeValue value, AttributeValue part) {
+    private boolean contains(AttributeValue value, AttributeValue part) {
         return switch (value) {
             case AttributeValue.S(String text) ->
                 part instanceof AttributeValue.S(String inner) && Substrings.contains(text, inner);
@@ -121,24 +129,20 @@ public final class ConditionEvaluator {
                 part instanceof AttributeValue.B(Bytes inner)
                         && inner.array().length > 0
                         && Substrings.contains(bytes, inner);
-            case AttributeValue.SS(var texts) -> part instanceof AttributeValue.S(String text) && texts.contains(text);
-            case AttributeValue.NS(var numbers) ->
-                part instanceof AttributeValue.N(BigDecimal number) && numbers.contains(number);
-            case AttributeValue.BS(var all) -> part instanceof AttributeValue.B(Bytes bytes) && all.contains(bytes);
-            case AttributeValue.L(var elements) -> containsEqual(elements, part);
-            case null, default -> false;
+            case null -> false;
+            default -> part != null && containsElement(value, part);
         };
     }
 
-    private static boolean containsEqual(List<AttributeValue> elements, AttributeValue wanted) {
-        if (wanted != null) {
-            for (AttributeValue element : elements) {
-                if (Comparison.equal(element, wanted)) {
-                    return true;
-                }
-            }
+    private boolean containsElement(AttributeValue collection, AttributeValue wanted) {
+        searches++;
+        if (searches <= SEARCHES_BY_COMPARING) {
+            return ElementSearch.containsByComparing(collection, wanted);
         }
-        return false;
+        if (search == null) {
+            search = new ElementSearch();
+        }
+        return search.contains(collection, wanted);
     }
 
     /**
