@@ -107,7 +107,7 @@ final class ResponseSender {
     HttpServerResponse addCommonHeaders(HttpServerResponse response, String requestId) {
         return response.putHeader(HttpHeaders.SERVER, SERVER)
                 .putHeader(HttpHeaders.DATE, date.now())
-                .putHeader(REQUEST_ID, requestId);
+                .putHeader(REQUEST_ID, HttpHeaders.createOptimized(requestId));
     }
 
     private HttpServerResponse begin(HttpServerRequest request, String requestId, int status) {

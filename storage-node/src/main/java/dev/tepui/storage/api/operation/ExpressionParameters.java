@@ -134,7 +134,7 @@ public record ExpressionParameters(List<String> parameters, List<String> withVal
      * @throws dev.tepui.storage.model.expression.ExpressionException with DynamoDB's message
      */
     public Read read(Structure request) {
-        if (parameters.stream().noneMatch(request::has)) {
+        if (!hasExpression(request)) {
             return Read.NOTHING;
         }
         return read(request, substitutions(request));
@@ -142,12 +142,21 @@ public record ExpressionParameters(List<String> parameters, List<String> withVal
 
     /** Like {@link #read}, but reports invalid expressions before invalid values. */
     public Read readBeforeValues(Structure request) {
-        if (parameters.stream().noneMatch(request::has)) {
+        if (!hasExpression(request)) {
             return Read.NOTHING;
         }
         Read read = read(request, uncheckedSubstitutions(request));
         RequestReader.checkValues(request, request.shape().require(VALUES));
         return read;
+    }
+
+    private boolean hasExpression(Structure request) {
+        for (String parameter : parameters) {
+            if (request.has(parameter)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Read read(Structure request, Substitutions substitutions) {
