@@ -287,9 +287,9 @@ public final class ItemCodec {
                 int inside = deeper(depth);
                 yield new AttributeValue.L(in.getList(source -> value(source, inside)));
             }
-            case TRUE -> new AttributeValue.Bool(true);
-            case FALSE -> new AttributeValue.Bool(false);
-            case NULL -> new AttributeValue.Null();
+            case TRUE -> AttributeValue.Bool.TRUE;
+            case FALSE -> AttributeValue.Bool.FALSE;
+            case NULL -> AttributeValue.Null.INSTANCE;
             default -> throw unknown(kind);
         };
     }

@@ -35,10 +35,15 @@ public sealed interface AttributeValue {
     record L(List<AttributeValue> values) implements AttributeValue {}
 
     /** Boolean. */
-    record Bool(boolean value) implements AttributeValue {}
+    record Bool(boolean value) implements AttributeValue {
+        public static final Bool TRUE = new Bool(true);
+        public static final Bool FALSE = new Bool(false);
+    }
 
     /** Null. */
-    record Null() implements AttributeValue {}
+    record Null() implements AttributeValue {
+        public static final Null INSTANCE = new Null();
+    }
 
     /** The type's name in DynamoDB's JSON: S, N, B, SS, NS, BS, M, L, BOOL or NULL. */
     default String typeName() {

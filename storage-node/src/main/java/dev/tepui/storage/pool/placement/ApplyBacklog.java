@@ -57,7 +57,7 @@ final class ApplyBacklog {
      * Starts a proposal once there is room. Fails with {@link Groups.OverloadedException}, without starting it, if that
      * takes longer than a request may wait at a gate.
      *
-     * @param bytes the estimated size of the stored items that the proposal touches
+     * @param bytes the estimated size of the stored items that the proposal touches, and of its expressions
      */
     <T> CompletionStage<T> submit(int table, int group, long bytes, Supplier<CompletionStage<T>> proposal) {
         if (bytes < COUNTED_MIN_BYTES) {

@@ -54,7 +54,7 @@ final class LocalExecution {
             return proposeNow(leader, request, time);
         }
         time.enter(Phase.ADMISSION);
-        long itemBytes = 0;
+        long itemBytes = hasExpressions(command) ? request.length : 0;
         for (Command.OfItem write : admittedWrites(command)) {
             itemBytes += parts.local()
                     .recentItemBytes(leader.group(), write.write().key().table());
@@ -169,6 +169,16 @@ final class LocalExecution {
         return writes.isEmpty()
                 ? null
                 : Demand.ofWrite(writes.getFirst().write().key(), writes.size(), bytes);
+    }
+
+    /** Applying decodes the values of expressions, which can be as large as the items. A plain put stays encoded. */
+    static boolean hasExpressions(Command command) {
+        for (Command.OfItem write : admittedWrites(command)) {
+            if (write instanceof Command.UpdateItem || write.write().condition() != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<Command.OfItem> admittedWrites(Command command) {

@@ -47,9 +47,9 @@ final class AttributeValueReader {
             + "must contain exactly one of the supported datatypes";
 
     // Values without content are shared: a list can have hundreds of thousands of them.
-    private static final AttributeValue NULL = new AttributeValue.Null();
-    private static final AttributeValue TRUE = new AttributeValue.Bool(true);
-    private static final AttributeValue FALSE = new AttributeValue.Bool(false);
+    private static final AttributeValue NULL = AttributeValue.Null.INSTANCE;
+    private static final AttributeValue TRUE = AttributeValue.Bool.TRUE;
+    private static final AttributeValue FALSE = AttributeValue.Bool.FALSE;
     private static final AttributeValue EMPTY_MAP = new AttributeValue.M(Collections.emptyMap());
     private static final AttributeValue EMPTY_LIST = new AttributeValue.L(Collections.emptyList());
 

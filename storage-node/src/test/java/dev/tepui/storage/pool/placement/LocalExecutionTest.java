@@ -6,6 +6,10 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.command.Transaction;
+import dev.tepui.storage.model.expression.Condition;
+import dev.tepui.storage.model.expression.ConditionParser;
+import dev.tepui.storage.model.expression.Substitutions;
+import dev.tepui.storage.model.expression.UpdateParser;
 import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Demand;
 import java.util.List;
@@ -34,5 +38,21 @@ class LocalExecutionTest {
                         new Command.FinishTransaction(new UUID(0, 1), true),
                         new Command.CancelTransaction(new UUID(0, 1))))
                 .allMatch(command -> LocalExecution.demandOf(command, 0) == null);
+    }
+
+    @Test
+    void shouldFindUpdatesAndConditionsInATransaction() {
+        ItemWrite plain = ACTIONS.getFirst().write();
+        Substitutions none = new Substitutions(null, null);
+        Condition condition = ConditionParser.parse("ConditionExpression", "a = b", none);
+        List<Command.OfItem> writes = List.of(
+                ACTIONS.getFirst(),
+                new Command.UpdateItem(plain, null, UpdateParser.parse("REMOVE a", none)),
+                new Command.DeleteItem(new ItemWrite(plain.key(), condition, ItemWrite.Returns.NOTHING, null)));
+
+        assertThat(writes)
+                .map(write -> new Command.PrepareTransaction(transactionIn(0, 1), List.of(write)))
+                .map(LocalExecution::hasExpressions)
+                .containsExactly(false, true, true);
     }
 }
