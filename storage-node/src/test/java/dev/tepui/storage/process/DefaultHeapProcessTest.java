@@ -206,7 +206,7 @@ class DefaultHeapProcessTest {
 
         assertThat(responses.stream().map(CompletableFuture::join))
                 .contains("{}")
-                .allMatch(IS_TRANSIENT.or("{}"::equals));
+                .allMatch(response -> response.equals("{}") || response.contains(THROTTLED));
     }
 
     @Test

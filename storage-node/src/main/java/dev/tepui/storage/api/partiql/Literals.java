@@ -130,7 +130,7 @@ record Literals(CompilationContext reading) {
             return new AttributeValue.Bool(literal.TRUE() != null);
         }
         if (literal.NULL() != null) {
-            return new AttributeValue.Null();
+            return AttributeValue.Null.INSTANCE;
         }
         if (literal.MISSING() != null) {
             throw new ExpressionException("MISSING must be compared using IS operator");

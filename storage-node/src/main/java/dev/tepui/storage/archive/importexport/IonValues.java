@@ -132,7 +132,7 @@ final class IonValues {
             checkStrictly(type);
         }
         if (ion.isNullValue()) {
-            return new AttributeValue.Null();
+            return AttributeValue.Null.INSTANCE;
         }
         return switch (type) {
             case STRING -> new AttributeValue.S(ion.stringValue());

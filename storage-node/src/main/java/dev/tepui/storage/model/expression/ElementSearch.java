@@ -55,10 +55,18 @@ final class ElementSearch {
             case AttributeValue.NS(var numbers) ->
                 wanted instanceof AttributeValue.N(BigDecimal number) && numbers.contains(number);
             case AttributeValue.BS(var all) -> wanted instanceof AttributeValue.B(Bytes bytes) && all.contains(bytes);
-            case AttributeValue.L(var elements) ->
-                elements.stream().anyMatch(element -> Comparison.equal(element, wanted));
+            case AttributeValue.L(var elements) -> isInList(wanted, elements);
             default -> false;
         };
+    }
+
+    private static boolean isInList(AttributeValue wanted, List<AttributeValue> elements) {
+        for (AttributeValue element : elements) {
+            if (Comparison.equal(element, wanted)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<? extends AttributeValue> elements(AttributeValue value) {

@@ -160,7 +160,7 @@ final class OperandParser {
             problems.recordSemanticError(
                     "An expression attribute value used in expression is not defined; attribute value: "
                             + token.text());
-            return new Operand.Value(token.text(), new AttributeValue.Null());
+            return new Operand.Value(token.text(), AttributeValue.Null.INSTANCE);
         }
         return new Operand.Value(token.text(), value);
     }

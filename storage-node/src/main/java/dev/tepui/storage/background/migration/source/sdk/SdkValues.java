@@ -18,7 +18,6 @@ import software.amazon.awssdk.core.SdkBytes;
 
 /** Converts between the SDK's attribute values and Tepui's, and rejects values that DynamoDB does not allow. Pure. */
 final class SdkValues {
-    private static final AttributeValue NULL = new AttributeValue.Null();
 
     private SdkValues() {}
 
@@ -51,7 +50,7 @@ final class SdkValues {
             case M -> new AttributeValue.M(map(value.m(), depth + 1));
             case L -> new AttributeValue.L(list(value.l(), element -> value(element, depth + 1)));
             case BOOL -> new AttributeValue.Bool(value.bool());
-            case NUL -> NULL;
+            case NUL -> AttributeValue.Null.INSTANCE;
             case UNKNOWN_TO_SDK_VERSION -> throw invalid("a value has an unknown type");
         };
     }
