@@ -2,6 +2,7 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.connection.ApiServerConfig;
+import dev.tepui.storage.task.ThreadCounts;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /** Derives the settings of the client API from the configuration. */
@@ -25,6 +26,8 @@ final class ApiSettings {
 
     private static ApiServerConfig server(Configuration configuration, int port) {
         return ApiServerConfig.of(
-                configuration.listenAddress(), port, Runtime.getRuntime().availableProcessors());
+                configuration.listenAddress(),
+                port,
+                ThreadCounts.ofThisProcess().eventLoops());
     }
 }

@@ -33,6 +33,7 @@ import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.task.ThreadCounts;
 import java.io.File;
 import java.util.List;
 import java.util.function.Predicate;
@@ -76,7 +77,12 @@ final class DataFiles implements Engines {
         RocksLibrary.loadWithoutLeftovers();
         return RocksStore.open(
                 directory.store(),
-                new StoreLimits(memory.storeCacheBytes(), memory.writeBufferBytes(), 0, reserveBytes),
+                new StoreLimits(
+                        memory.storeCacheBytes(),
+                        memory.writeBufferBytes(),
+                        0,
+                        reserveBytes,
+                        ThreadCounts.ofThisProcess().compactions()),
                 ring,
                 directory.incidents());
     }

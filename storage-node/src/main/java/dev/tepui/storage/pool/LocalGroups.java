@@ -12,12 +12,14 @@ import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
+import dev.tepui.storage.group.store.Prefetcher;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.GroupVectors;
 import dev.tepui.storage.group.vector.VectorMemory;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -54,6 +57,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     private final VectorMemory vectorMemory;
     private final LargeItemPermits largeItems =
             new LargeItemPermits(Runtime.getRuntime().maxMemory());
+    private final Prefetcher prefetcher;
     private final ReadView memory;
     private final CacheProbes probes = new CacheProbes();
 
@@ -136,6 +140,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
             Placements placements,
             Member self,
             VectorMemory vectorMemory,
+            Executor prefetchThreads,
             LongSupplier nanos) {}
 
     /** Creates an instance with no replicas. */
@@ -146,6 +151,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         this.placements = parts.placements();
         this.self = parts.self();
         this.vectorMemory = parts.vectorMemory();
+        this.prefetcher = new Prefetcher(parts.prefetchThreads(), nanos);
         this.memory = new MemoryView(store);
         PendingBootstrap.all(store).forEach(bootstrap -> bootstraps.put(bootstrap.child(), bootstrap));
     }
@@ -161,7 +167,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         Local local = new Local(
                 group == Replica.CATALOGUE
                         ? new GroupStateMachine(shard(group), store, vectorMemory)
-                        : new GroupStateMachine(shard(group), store, vectorMemory, largeItems));
+                        : new GroupStateMachine(shard(group), store, vectorMemory, largeItems, prefetcher));
         local.machine.onChanges(table -> changes.changed(group, table));
         local.machine.onSplit(this::split);
         if (!locals.compareAndSet(group + 1, null, local)) {
@@ -378,6 +384,14 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     public int recentItemBytes(int group, int table) {
         Local local = local(group);
         return local == null ? 0 : local.machine.recentItemBytes(table);
+    }
+
+    @Override
+    public void prefetch(int group, Command command) {
+        Local local = local(group);
+        if (local != null) {
+            local.machine.prefetch(command);
+        }
     }
 
     @Override

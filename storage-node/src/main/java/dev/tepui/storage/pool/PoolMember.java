@@ -2,6 +2,7 @@ package dev.tepui.storage.pool;
 
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.Prefetcher;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.HnswCache;
 import dev.tepui.storage.model.pool.MemberList.Member;
@@ -29,6 +30,7 @@ import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.placement.ForwardedRequests;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.pool.placement.ReadThreads;
 import dev.tepui.storage.pool.placement.RequestFactory;
 import dev.tepui.storage.pool.placement.RetryLimits;
 import dev.tepui.storage.pool.placement.Router;
@@ -39,6 +41,8 @@ import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.pool.protection.VectorWrites;
 import dev.tepui.storage.pool.repair.ReplicaRepairs;
 import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.ThreadCounts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -52,7 +56,6 @@ import java.util.function.BooleanSupplier;
 public final class PoolMember implements AutoCloseable {
     private static final long CATALOGUE_WAIT_MILLIS = 5_000;
 
-    private static final int READ_THREADS = 4;
     private static final int READS_WAITING_MAX = 1_024;
 
     /**
@@ -79,8 +82,7 @@ public final class PoolMember implements AutoCloseable {
 
     private final Parts parts;
     private final Machine machine;
-    private final ExecutorService readers;
-    private final ExecutorService searchers;
+    private final List<ExecutorService> threadPools = new ArrayList<>();
 
     private final MessageDispatcher messages = new MessageDispatcher();
     private final LocalGroups locals;
@@ -101,9 +103,7 @@ public final class PoolMember implements AutoCloseable {
     public PoolMember(Parts parts) {
         this.parts = parts;
         machine = parts.scheduler().machine();
-        readers = machine.newPool("read", READ_THREADS, READS_WAITING_MAX);
-        searchers = machine.newPool("search", machine.processors(), READS_WAITING_MAX);
-
+        ThreadCounts threads = ThreadCounts.forCpus(machine.processors());
         Consensus consensus = parts.consensus();
         Placements placements = parts.placements();
         locals = new LocalGroups(new LocalGroups.Parts(
@@ -112,9 +112,10 @@ public final class PoolMember implements AutoCloseable {
                 placements,
                 parts.self(),
                 parts.vectors.memory(),
+                newPool("prefetch", threads.smallReads(), Prefetcher.WAITING_MAX),
                 parts.scheduler()::nowNanos));
         vectors = newVectors();
-        router = newRouter();
+        router = newRouter(threads);
         resourcePressure = new ResourcePressure(new ResourcePressure.Parts(
                 placements,
                 parts.self(),
@@ -196,7 +197,12 @@ public final class PoolMember implements AutoCloseable {
         return new LocalVectors(parts.vectors().memory(), cache, locals::catalogue, locals::vectors);
     }
 
-    private Router newRouter() {
+    private ExecutorService newPool(String name, int threads, int waitingMax) {
+        threadPools.add(machine.newPool(name, threads, waitingMax));
+        return threadPools.getLast();
+    }
+
+    private Router newRouter(ThreadCounts threads) {
         return new Router(new Router.Parts(
                 parts.placements(),
                 parts.self(),
@@ -206,8 +212,10 @@ public final class PoolMember implements AutoCloseable {
                 parts.scheduler(),
                 new Admission(
                         parts.scheduler(), machine.processors(), parts.cpus().load()),
-                readers,
-                searchers,
+                new ReadThreads(
+                        newPool("read", threads.smallReads(), READS_WAITING_MAX),
+                        newPool("scan", threads.largeReads(), READS_WAITING_MAX),
+                        newPool("search", threads.cpus(), READS_WAITING_MAX)),
                 new RequestFactory(machine.random(), () -> clock.timestampMillis()),
                 machine.random(),
                 RetryLimits.standard()));
@@ -437,7 +445,6 @@ public final class PoolMember implements AutoCloseable {
     @Override
     public void close() {
         supervision.close();
-        readers.shutdownNow();
-        searchers.shutdownNow();
+        threadPools.forEach(ExecutorService::shutdownNow);
     }
 }

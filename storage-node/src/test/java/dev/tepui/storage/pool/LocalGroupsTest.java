@@ -39,6 +39,7 @@ class LocalGroupsTest {
             new Placements(Placement.initial(members, 1)),
             members.members().getFirst(),
             new VectorMemory(0),
+            Runnable::run,
             System::nanoTime));
 
     /** Otherwise the reply would miss an item that the group has. */

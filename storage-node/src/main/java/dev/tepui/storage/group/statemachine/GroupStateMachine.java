@@ -12,6 +12,7 @@ import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.statemachine.transaction.TransactionTransition;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
+import dev.tepui.storage.group.store.Prefetcher;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
@@ -54,6 +55,8 @@ public final class GroupStateMachine implements StateMachine {
 
     private final Store store;
     private final LargeItemPermits permits;
+    private final LogPrefetch prefetch;
+    private final SplitPreparation splitPreparation;
     private final GroupVectors vectors;
     private final PublishedCatalogue catalogue;
     private final ComparedReplica comparison;
@@ -76,9 +79,6 @@ public final class GroupStateMachine implements StateMachine {
 
     /** Replaced after an import. */
     private volatile CachedState cached;
-
-    /** The copy for a split that has not happened yet, or null. Used only by the applying thread. */
-    private SplitCopy splitCopy;
 
     private volatile Consumer<PendingBootstrap> splitListener = bootstrap -> {};
     private volatile IntConsumer changeListener = table -> {};
@@ -105,7 +105,7 @@ public final class GroupStateMachine implements StateMachine {
 
     /** Creates a state machine with its own permits for large items, so that it never waits for another group. */
     public GroupStateMachine(Shard shard, Store store, VectorMemory memory) {
-        this(shard, store, memory, new LargeItemPermits(0));
+        this(shard, store, memory, new LargeItemPermits(0), Prefetcher.NONE);
     }
 
     /**
@@ -115,10 +115,13 @@ public final class GroupStateMachine implements StateMachine {
      * @param memory the node's memory for vectors
      * @param permits shared by the groups of the node
      */
-    public GroupStateMachine(Shard shard, Store store, VectorMemory memory, LargeItemPermits permits) {
+    public GroupStateMachine(
+            Shard shard, Store store, VectorMemory memory, LargeItemPermits permits, Prefetcher prefetcher) {
         this.permits = permits;
         this.shard = shard;
         this.store = store;
+        prefetch = new LogPrefetch(shard.group(), store, prefetcher, permits);
+        splitPreparation = new SplitPreparation(store, shard.group());
         vectors = new GroupVectors(memory, store, new Contents());
         rules = rules(HashOwnership.of(store, shard));
         cached = new CachedState(store, shard.group());
@@ -148,7 +151,10 @@ public final class GroupStateMachine implements StateMachine {
         if (applied.index() == 0) {
             ColocatedGroups.checkDisjoint(store, rules.ownership(), 0);
         }
-        Overlay overlay = new Overlay(cached);
+        if (!unappliedWrites.leads()) {
+            prefetch.beforeApplying(entries);
+        }
+        Overlay overlay = new Overlay(prefetch.observe(cached));
         List<byte[]> replies = new ArrayList<>(entries.size());
         Position last = applied;
         long replyBytes = 0;
@@ -167,14 +173,14 @@ public final class GroupStateMachine implements StateMachine {
                 if (Transition.scansAll(request.command())) {
                     overlay.add(rules.transition().pruneHistory(last.index(), entry.index()));
                     save(overlay, last);
-                    overlay = new Overlay(cached);
+                    overlay = new Overlay(prefetch.observe(cached));
                 }
                 if (request.command() instanceof Command.HoldSnapshot) {
                     comparison.holdSnapshot(entry.index(), rules.ownership().shard());
                 }
                 if (request.command() instanceof Command.OfParent step && !shard.isCatalogue()) {
                     Reply reply = switch (step) {
-                        case Command.PrepareSplit prepare -> prepareSplit(prepare);
+                        case Command.PrepareSplit prepare -> splitPreparation.advance(prepare, rules.ownership());
                         case Command.SplitGroup split -> split(split, request.atMillis(), position, overlay);
                     };
                     replies.add(CommandCodec.encode(reply));
@@ -211,9 +217,7 @@ public final class GroupStateMachine implements StateMachine {
         cached.written(batch);
         itemSizes.record(batch);
         vectors.changed(batch);
-        if (splitCopy != null) {
-            splitCopy.written(batch);
-        }
+        splitPreparation.written(batch);
         if (overlay.touches(Family.CATALOGUE)) {
             catalogue.load(overlay.keys(Family.CATALOGUE));
             comparison.written(overlay.keys(Family.CATALOGUE));
@@ -236,23 +240,6 @@ public final class GroupStateMachine implements StateMachine {
             save(overlay, start);
         }
         return flush();
-    }
-
-    /** Does not change the group's own state, so the reply may differ between replicas. */
-    private Reply prepareSplit(Command.PrepareSplit command) {
-        HashOwnership ownership = rules.ownership();
-        boolean isPending = ownership.splitFor(command.child()) == null
-                && ownership.canBeSplit(command.child(), command.firstHash());
-        return !isPending || splitCopy(command.child(), command.firstHash()).advance()
-                ? new Reply.Done()
-                : new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, "the copy is incomplete");
-    }
-
-    private SplitCopy splitCopy(int child, int firstHash) {
-        if (splitCopy == null || !splitCopy.isFor(child, firstHash)) {
-            splitCopy = SplitCopy.begin(store, shard.group(), child, firstHash);
-        }
-        return splitCopy;
     }
 
     /** Splits the group, if that is possible now. */
@@ -282,8 +269,7 @@ public final class GroupStateMachine implements StateMachine {
                 command.child(),
                 new Position(position.index(), Consensus.Bootstrap.TERM),
                 List.copyOf(command.voters()));
-        splitCopy(command.child(), command.firstHash()).finish();
-        splitCopy = null;
+        splitPreparation.finish(command);
         GroupSplitter.perform(store, ownership, split, position, bootstrap);
         // Must happen before the new group can be bootstrapped and written to; see respond.
         rules = rules(ownership.without(split));
@@ -296,7 +282,12 @@ public final class GroupStateMachine implements StateMachine {
 
     @Override
     public void arrived(Arrival arrival) {
-        unappliedWrites.arrived(arrival, applied.index());
+        unappliedWrites.arrived(arrival, applied.index(), prefetch.onArrival(arrival, applied.index()));
+    }
+
+    /** Starts to load what a command that this replica proposes will read. Thread-safe and non-blocking. */
+    public void prefetch(Command command) {
+        prefetch.start(command);
     }
 
     @Override
@@ -366,7 +357,7 @@ public final class GroupStateMachine implements StateMachine {
         int begun = imports + (hasCompleteState() ? 1 : 2);
         imports = begun;
         applied = AppliedPosition.START;
-        splitCopy = null;
+        splitPreparation.discard();
         vectors.forget();
         comparison.discardSnapshot();
         stored().importFrom(directory, manifest, replaced);

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Tracks the positions that a follower's received but unapplied log entries will change. A follower receives entries
@@ -51,10 +52,11 @@ final class UnappliedWrites {
 
     /**
      * See {@link dev.tepui.storage.group.consensus.StateMachine#arrived}; {@code applied} is the last command's index.
+     * {@code listener} receives each decoded command.
      */
-    void arrived(Arrival arrival, long applied) {
+    void arrived(Arrival arrival, long applied, Consumer<Command> listener) {
         // Decode outside the lock, because it is slow for many entries and reads wait for the lock.
-        List<List<PositionRange>> written = prepared.written(arrival.commands());
+        List<List<PositionRange>> written = prepared.written(arrival.commands(), listener);
         synchronized (this) {
             if (arrival.term() < term) {
                 return;
@@ -191,20 +193,21 @@ final class UnappliedWrites {
         private final SequencedMap<UUID, List<PositionRange>> places = new LinkedHashMap<>();
 
         /** Returns the positions of each command, in order. */
-        synchronized List<List<PositionRange>> written(List<byte[]> commands) {
-            return commands.stream().map(this::written).toList();
+        synchronized List<List<PositionRange>> written(List<byte[]> commands, Consumer<Command> listener) {
+            return commands.stream().map(command -> written(command, listener)).toList();
         }
 
         synchronized void clear() {
             places.clear();
         }
 
-        private List<PositionRange> written(byte[] command) {
+        private List<PositionRange> written(byte[] command, Consumer<Command> listener) {
             if (command.length == 0) {
                 return List.of();
             }
             try {
                 Command decoded = CommandCodec.decodeRequest(command).command();
+                listener.accept(decoded);
                 return decoded instanceof Command.OfTransaction part ? written(part) : PositionRange.written(decoded);
             } catch (EncodingException unreadable) {
                 // The error is reported when the command is applied.

@@ -79,6 +79,11 @@ public interface Store extends ReadView, AutoCloseable {
      */
     byte[] getFromMemory(Family family, byte[] key);
 
+    /** Reads a key only so that the next read finds it in memory. */
+    default void load(Family family, byte[] key) {
+        get(family, key);
+    }
+
     /** See {@link #getFromMemory}; compared by identity. */
     byte[] NOT_IN_MEMORY = new byte[0];
 

@@ -6,7 +6,7 @@ import dev.tepui.storage.task.Pacer;
 /** Estimates work in microseconds of CPU time on one member. Only the ratios matter for fairness. Pure. */
 public final class Costs {
     /** The highest cost of a request whose latency is mostly delay, and not its own work. */
-    static final long SMALL = 250;
+    public static final long SMALL = 250;
 
     private static final long READ = 25;
     private static final long READ_ITEM = 5;

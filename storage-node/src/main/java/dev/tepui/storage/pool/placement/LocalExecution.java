@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -51,7 +51,7 @@ final class LocalExecution {
     CompletionStage<Replica.Outcome> propose(Replica leader, Command command, byte[] request, Timeline time) {
         Demand demand = demandOf(command, request.length);
         if (demand == null) {
-            return proposeNow(leader, request, time);
+            return proposeNow(leader, command, request, time);
         }
         time.enter(Phase.ADMISSION);
         long itemBytes = hasExpressions(command) ? request.length : 0;
@@ -66,11 +66,13 @@ final class LocalExecution {
                 () -> admitted(
                         Gate.PROPOSALS,
                         demand,
-                        () -> proposeNow(leader, request, time),
+                        cost -> proposeNow(leader, command, request, time),
                         outcome -> outcome instanceof Replica.Applied ? 0 : -1));
     }
 
-    private static CompletionStage<Replica.Outcome> proposeNow(Replica leader, byte[] request, Timeline time) {
+    private CompletionStage<Replica.Outcome> proposeNow(
+            Replica leader, Command command, byte[] request, Timeline time) {
+        parts.local().prefetch(leader.group(), command);
         // A call can time out before its proposal ends.
         time.enter(Phase.REPLICATION);
         return time.branch(own -> {
@@ -98,18 +100,21 @@ final class LocalExecution {
         time.enter(Phase.ADMISSION);
         Demand demand = demandOf(read);
         return demand == null
-                ? readOnWorker(group, read, time)
-                : admitted(Gate.READERS, demand, () -> readOnWorker(group, read, time), Costs::bytesOf);
+                ? readOn(parts.readers().large(), group, read, time)
+                : admitted(
+                        Gate.READERS,
+                        demand,
+                        cost -> readOn(parts.readers().of(read, cost), group, read, time),
+                        Costs::bytesOf);
     }
 
-    private CompletionStage<ReadReply> readOnWorker(int group, Read read, Timeline time) {
+    private CompletionStage<ReadReply> readOn(Executor workers, int group, Read read, Timeline time) {
         time.enter(Phase.DISK);
         if (isAbandoned(group)) {
             return CompletableFuture.failedFuture(diskFailure());
         }
         CompletableFuture<ReadReply> result = new CompletableFuture<>();
         reading.put(result, group);
-        Executor workers = read instanceof Read.SearchVectors ? parts.searchers() : parts.workers();
         try {
             workers.execute(() -> {
                 try {
@@ -147,16 +152,16 @@ final class LocalExecution {
         return new Groups.UnavailableException("read failed: " + FailureText.of(cause));
     }
 
-    /** {@code readBytes} is negative for a result that is no success. */
+    /** {@code work} receives the estimated cost. {@code readBytes} is negative for a result that is no success. */
     private <T> CompletionStage<T> admitted(
-            Gate gate, Demand demand, Supplier<CompletionStage<T>> work, ToLongFunction<T> readBytes) {
+            Gate gate, Demand demand, LongFunction<CompletionStage<T>> work, ToLongFunction<T> readBytes) {
         return admission
                 .enter(gate, demand.withProvisioned(parts.local().isProvisioned(demand.table())))
                 .thenCompose(ticket -> {
                     if (ticket.rejection() != null) {
                         return CompletableFuture.failedFuture(new Groups.OverloadedException(ticket.rejection()));
                     }
-                    return work.get().whenComplete((result, failure) -> {
+                    return work.apply(ticket.cost()).whenComplete((result, failure) -> {
                         ticket.recordSuccess(failure == null ? readBytes.applyAsLong(result) : -1);
                         ticket.release();
                     });

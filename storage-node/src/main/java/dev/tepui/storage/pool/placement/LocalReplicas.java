@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public interface LocalReplicas {
     default int recentItemBytes(int group, int table) {
         return 0;
     }
+
+    /** Starts to load what a command that this member is about to propose will read. */
+    default void prefetch(int group, Command command) {}
 
     /** Reads the current local state. May block on disk I/O, so never call it on an event loop. */
     ReadReply read(int group, Read read);

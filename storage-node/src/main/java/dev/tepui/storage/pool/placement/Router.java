@@ -21,9 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -37,9 +35,6 @@ public final class Router implements Groups {
      * The dependencies of the router.
      *
      * @param poolVersion determines which messages the other members understand
-     * @param workers runs reads that access the disk; bounded, throws {@link RejectedExecutionException} when full
-     * @param searchers a separate executor of that kind for vector searches, each of which takes as long as hundreds of
-     *     reads and would delay them
      * @param random the source of backoff jitter; used under a lock
      */
     public record Parts(
@@ -50,8 +45,7 @@ public final class Router implements Groups {
             PoolVersion poolVersion,
             Scheduler scheduler,
             Admission admission,
-            Executor workers,
-            Executor searchers,
+            ReadThreads readers,
             RequestFactory requests,
             RandomGenerator random,
             RetryLimits limits) {}

@@ -40,7 +40,7 @@ class UnappliedWritesTest {
     }
 
     private void arrive(long term, long after, byte[]... commands) {
-        writes.arrived(new Arrival(term, after, Arrays.asList(commands), 0), applied);
+        writes.arrived(new Arrival(term, after, Arrays.asList(commands), 0), applied, command -> {});
     }
 
     private boolean concerns(Read read) {
@@ -149,7 +149,7 @@ class UnappliedWritesTest {
         assertThat(writes.mayConcern(new Read.GetItem(ADA), 2, 2)).isFalse();
 
         // A heartbeat from the leader reports that other replicas have more entries.
-        writes.arrived(new Arrival(1, 1, List.of(), 2), 1);
+        writes.arrived(new Arrival(1, 1, List.of(), 2), 1, command -> {});
         assertThat(writes.mayConcern(new Read.GetItem(ADA), 1, 0)).isTrue();
     }
 

@@ -63,8 +63,7 @@ class CongestedGroupTest {
                     () -> PoolVersion.NEWEST,
                     time,
                     new Admission(time, 2),
-                    Runnable::run,
-                    Runnable::run,
+                    new ReadThreads(Runnable::run, Runnable::run, Runnable::run),
                     new RequestFactory(random, () -> 1),
                     random,
                     RetryLimits.standard()));

@@ -84,8 +84,7 @@ class RetryingClientsTest {
                     () -> PoolVersion.NEWEST,
                     time,
                     new Admission(time, 2),
-                    Runnable::run,
-                    Runnable::run,
+                    new ReadThreads(Runnable::run, Runnable::run, Runnable::run),
                     new RequestFactory(random, () -> 1),
                     random,
                     RetryLimits.standard()));

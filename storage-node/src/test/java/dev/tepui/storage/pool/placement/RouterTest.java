@@ -88,8 +88,7 @@ class RouterTest {
                     () -> PoolVersion.NEWEST,
                     time,
                     new Admission(time, 2),
-                    Runnable::run,
-                    searchers,
+                    new ReadThreads(Runnable::run, Runnable::run, searchers),
                     new RequestFactory(random, () -> 1),
                     random,
                     RetryLimits.standard()));

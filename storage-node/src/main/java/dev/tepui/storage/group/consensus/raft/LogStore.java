@@ -12,6 +12,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.rocksdb.RocksFiles;
 import dev.tepui.storage.task.DurableFiles;
+import dev.tepui.storage.task.ThreadCounts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -59,12 +60,11 @@ import org.rocksdb.WriteOptions;
 final class LogStore implements AutoCloseable {
     static {
         RocksDB.loadLibrary();
-        // All stores of a process share these threads, and the item store occupies one of each kind for seconds. With a
-        // single flush thread, log writes would stall whenever the log's buffers are full. With a single compaction
-        // thread, purged entries would keep their space, and a stopping node would wait for the item store's
-        // compaction.
+        // All stores of a process share these threads, and the item store occupies its own for seconds. Without a spare
+        // flush thread, log writes would stall whenever the log's buffers are full. Without a spare compaction thread,
+        // purged entries would keep their space, and a stopping node would wait for the item store's compaction.
         Env.getDefault().setBackgroundThreads(2, Priority.HIGH);
-        Env.getDefault().setBackgroundThreads(2, Priority.LOW);
+        Env.getDefault().setBackgroundThreads(ThreadCounts.ofThisProcess().compactions() + 1, Priority.LOW);
     }
 
     /** The column families. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import dev.tepui.storage.task.ThreadCounts;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -15,7 +16,7 @@ final class MemberNetwork {
     }
 
     static final EventLoopGroup LOOPS = new MultiThreadIoEventLoopGroup(
-            Math.max(2, Runtime.getRuntime().availableProcessors()),
+            Math.max(2, ThreadCounts.ofThisProcess().eventLoops()),
             new DefaultThreadFactory("raft-network", true),
             NioIoHandler.newFactory());
 

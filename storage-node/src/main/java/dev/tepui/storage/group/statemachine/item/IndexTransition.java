@@ -62,10 +62,15 @@ final class IndexTransition {
             changes.add(change);
         }
         growthBytes = growth;
+        collectionKey = collectionKey(shard.group(), key, indexes);
+        collection = ItemCollection.decode(view.get(Family.STATISTICS, collectionKey));
+    }
+
+    /** Returns the key of the size of an item's collection. */
+    static byte[] collectionKey(int group, ItemKey key, LocalIndexes indexes) {
         Bytes partition =
                 KeyCodec.ofItemCollection(key.hash(), indexes.schema(0)).partitionOf(key.key());
-        collectionKey = StoreLayout.itemCollection(shard.group(), key.table(), key.hash(), partition);
-        collection = ItemCollection.decode(view.get(Family.STATISTICS, collectionKey));
+        return StoreLayout.itemCollection(group, key.table(), key.hash(), partition);
     }
 
     /**

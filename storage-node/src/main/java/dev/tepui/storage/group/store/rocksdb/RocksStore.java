@@ -195,6 +195,11 @@ public final class RocksStore implements Store {
     }
 
     @Override
+    public void load(Family family, byte[] key) {
+        now.load(family, key);
+    }
+
+    @Override
     public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
         return now.scan(family, from, to, ascending);
     }
@@ -313,19 +318,14 @@ public final class RocksStore implements Store {
      */
     @Override
     public Map<String, Long> memoryBytes() {
-        gate.enter();
-        try {
+        return readProperties(() -> {
             Map<String, Long> result = new LinkedHashMap<>();
             result.put("block_cache", cache.getUsage());
             result.put("block_cache_pinned", cache.getPinnedUsage());
             result.put("memtables", database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"));
             result.put("table_readers", database.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem"));
             return result;
-        } catch (RocksDBException e) {
-            throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
-        } finally {
-            gate.leave();
-        }
+        });
     }
 
     /** Returns the directory of the table files. */
@@ -345,29 +345,15 @@ public final class RocksStore implements Store {
 
     /** Reads the counters that RocksDB maintains even without statistics, so they add no cost to a write. */
     public WriteStalls writeStalls() {
-        gate.enter();
-        try {
-            return new WriteStalls(
-                    Long.parseLong(database.getMapProperty("rocksdb.dbstats").get("db.user_write_stall_micros")),
-                    database.getLongProperty("rocksdb.is-write-stopped") != 0,
-                    database.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"));
-        } catch (RocksDBException e) {
-            throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
-        } finally {
-            gate.leave();
-        }
+        return readProperties(() -> new WriteStalls(
+                Long.parseLong(database.getMapProperty("rocksdb.dbstats").get("db.user_write_stall_micros")),
+                database.getLongProperty("rocksdb.is-write-stopped") != 0,
+                database.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes")));
     }
 
     @Override
     public long diskBytes(Family family) {
-        gate.enter();
-        try {
-            return database.getLongProperty(families.get(family), "rocksdb.total-sst-files-size");
-        } catch (RocksDBException e) {
-            throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
-        } finally {
-            gate.leave();
-        }
+        return readProperties(() -> database.getLongProperty(families.get(family), "rocksdb.total-sst-files-size"));
     }
 
     @Override
@@ -458,10 +444,20 @@ public final class RocksStore implements Store {
 
     /** Whether a snapshot is open that does not see all writes up to a sequence number. */
     boolean hasSnapshotBefore(long sequence) {
-        gate.enter();
-        try {
+        return readProperties(() -> {
             long oldest = database.getLongProperty("rocksdb.oldest-snapshot-sequence");
             return oldest != 0 && oldest < sequence;
+        });
+    }
+
+    private interface PropertyRead<T> {
+        T run() throws RocksDBException;
+    }
+
+    private <T> T readProperties(PropertyRead<T> read) {
+        gate.enter();
+        try {
+            return read.run();
         } catch (RocksDBException e) {
             throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
         } finally {

@@ -60,10 +60,12 @@ final class RocksTuning {
 
     private RocksTuning() {}
 
-    /** A compaction needs as much free space as it writes, so it may take half of the volume's reserve. */
+    /** A compaction needs as much free space as it writes, so all together may take half of the volume's reserve. */
     private static long compactionMaxBytes(StoreLimits limits) {
         long usual = COMPACTION_MAX_FILES * limits.fileBytes();
-        return limits.reserveBytes() == 0 ? usual : Math.clamp(limits.reserveBytes() / 2, limits.fileBytes(), usual);
+        return limits.reserveBytes() == 0
+                ? usual
+                : Math.clamp(limits.reserveBytes() / 2 / limits.compactions(), limits.fileBytes(), usual);
     }
 
     static Cache cache(StoreLimits limits, NativeHandles handles) {
@@ -91,8 +93,8 @@ final class RocksTuning {
             files.setMaxAllowedSpaceUsage(limits.diskBytesMax());
         }
         options.setSstFileManager(files);
-        // One flush and one compaction: the node shares two cores with the requests.
-        options.setMaxBackgroundJobs(2);
+        // RocksDB reserves one job for flushes.
+        options.setMaxBackgroundJobs(1 + limits.compactions());
         options.setAvoidUnnecessaryBlockingIO(true);
         // Writes back in small steps, so that the fsync at the end of a file does not stall the log's fsyncs.
         options.setBytesPerSync(SYNC_STEP_BYTES).setStrictBytesPerSync(true);

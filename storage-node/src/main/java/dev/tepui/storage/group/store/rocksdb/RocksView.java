@@ -58,6 +58,18 @@ final class RocksView implements ReadView {
         }
     }
 
+    /** Like {@link #get}, but neither decrypts the value nor copies it to the heap. */
+    void load(Family family, byte[] key) {
+        open.gate().enter();
+        try {
+            source.database().get(source.families().get(family), pointReads, key, new byte[0]);
+        } catch (RocksDBException e) {
+            throw source.integrity().ofRead("reading " + family.diskName(), e);
+        } finally {
+            open.gate().leave();
+        }
+    }
+
     @Override
     public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
         return scan(family, new RocksCursor.Span(from, to, ascending), new ReadOptions());

@@ -6,9 +6,10 @@ package dev.tepui.storage.group.store.rocksdb;
  * <p>{@code cacheBytes} is the size of one LRU cache for data, index and filter blocks. {@code writeBufferBytes} limits
  * the unflushed writes of all families together. It is charged to the cache, so {@code cacheBytes} bounds both. Once
  * the files reach {@code diskBytesMax}, flushes fail as if the disk were full; 0 means no limit. {@code reserveBytes}
- * is the free space that compactions can rely on; 0 means plenty.
+ * is the free space that compactions can rely on; 0 means plenty. Up to {@code compactions} run at a time.
  */
-public record StoreLimits(long cacheBytes, long writeBufferBytes, long diskBytesMax, long reserveBytes) {
+public record StoreLimits(
+        long cacheBytes, long writeBufferBytes, long diskBytesMax, long reserveBytes, int compactions) {
     private static final long FILE_MIN_BYTES = 1L << 20;
 
     /** RocksDB's default. */
@@ -18,9 +19,9 @@ public record StoreLimits(long cacheBytes, long writeBufferBytes, long diskBytes
     /** For a pod with 1 GiB of memory, most of it the Java heap and the page cache. */
     public static final StoreLimits ONE_GIBIBYTE_POD = new StoreLimits(192L << 20, 64L << 20, 0);
 
-    /** Creates limits that assume plenty of free space for compactions. */
+    /** Creates limits that assume plenty of free space for one compaction at a time. */
     public StoreLimits(long cacheBytes, long writeBufferBytes, long diskBytesMax) {
-        this(cacheBytes, writeBufferBytes, diskBytesMax, 0);
+        this(cacheBytes, writeBufferBytes, diskBytesMax, 0, 1);
     }
 
     /** The target size of a file. Small volumes get small files, so that their compactions fit into the reserve. */

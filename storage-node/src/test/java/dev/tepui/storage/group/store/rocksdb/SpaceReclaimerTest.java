@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SpaceReclaimerTest {
     private static final long MIB = 1 << 20;
     private static final long RESERVE = 16 * MIB;
-    private static final StoreLimits LIMITS = new StoreLimits(8 * MIB, 4 * MIB, 0, RESERVE);
+    private static final StoreLimits LIMITS = new StoreLimits(8 * MIB, 4 * MIB, 0, RESERVE, 1);
     private static final int KEYS = 2_048;
     private static final int VALUE_BYTES = 4_096;
     private static final int DELETED = 1;

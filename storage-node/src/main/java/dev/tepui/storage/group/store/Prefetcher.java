@@ -1,0 +1,91 @@
+package dev.tepui.storage.group.store;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads items into the block cache in parallel, so that a group that applies its log does not wait for each in turn.
+ * That costs a second lookup and a thread switch, so it is done only for tables whose reads wait for the disk. It
+ * affects only timing, never a result. Thread-safe; concurrent updates of a score may be lost.
+ */
+public final class Prefetcher {
+    /** The length of the threads' queue. A waiting read retains only its key. */
+    public static final int WAITING_MAX = 4_096;
+
+    /** Never prefetches, because no read takes any time. */
+    public static final Prefetcher NONE = new Prefetcher(Runnable::run, () -> 0);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Prefetcher.class);
+
+    /** Slower than a read from the page cache, and faster than one from a network volume. */
+    private static final long SLOW_NANOS = 200_000;
+
+    /** A slow read outweighs this many fast ones. */
+    private static final int SLOW_WEIGHT = 16;
+
+    /** A few reads can be slow because their thread was preempted. */
+    private static final int SCORE_TO_PREFETCH = 4 * SLOW_WEIGHT;
+
+    private static final int SCORE_MAX = 4 * SCORE_TO_PREFETCH;
+
+    /** Tables whose numbers differ by a multiple of this share a score, which bounds the memory. */
+    private static final int SLOTS = 1024;
+
+    private final Executor threads;
+    private final LongSupplier nanos;
+    private final AtomicIntegerArray scores = new AtomicIntegerArray(SLOTS);
+
+    /** Creates a prefetcher that times reads with a monotonic clock. */
+    public Prefetcher(Executor threads, LongSupplier nanos) {
+        this.threads = threads;
+        this.nanos = nanos;
+    }
+
+    /** Whether enough of a table's recent reads have waited for the disk. */
+    public boolean isWorthwhile(int table) {
+        return scores.get(Math.floorMod(table, SLOTS)) >= SCORE_TO_PREFETCH;
+    }
+
+    /** Runs and times a read that was not prefetched. */
+    public byte[] measure(int table, Supplier<byte[]> read) {
+        long began = nanos.getAsLong();
+        byte[] value = read.get();
+        record(table, began);
+        return value;
+    }
+
+    /** Starts the reads for one item, unless too many are waiting. Non-blocking. */
+    public void submit(int table, Runnable reads) {
+        try {
+            threads.execute(() -> run(table, reads));
+        } catch (RejectedExecutionException full) {
+            LOG.trace("skipped a prefetch table={}", table);
+        }
+    }
+
+    private void run(int table, Runnable reads) {
+        long began = nanos.getAsLong();
+        try {
+            reads.run();
+            record(table, began);
+        } catch (RuntimeException failure) {
+            // Applying repeats the read, and handles its failure.
+            LOG.debug("cannot prefetch an item table={}", table, failure);
+        }
+    }
+
+    private void record(int table, long beganNanos) {
+        int slot = Math.floorMod(table, SLOTS);
+        int score = scores.get(slot);
+        boolean wasSlow = nanos.getAsLong() - beganNanos >= SLOW_NANOS;
+        int next = Math.clamp(score + (wasSlow ? SLOW_WEIGHT : -1), 0, SCORE_MAX);
+        if (next != score) {
+            scores.lazySet(slot, next);
+        }
+    }
+}
