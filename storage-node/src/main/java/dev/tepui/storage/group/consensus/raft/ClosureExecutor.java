@@ -23,7 +23,9 @@ final class ClosureExecutor {
             new ThreadPoolExecutor(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()) {
                 @Override
                 public void execute(Runnable closure) {
-                    if (!RaftThreads.tryFollowUp(closure)) {
+                    if (RaftThreads.STEPS.isCurrent()) {
+                        RaftThreads.STEPS.execute(closure);
+                    } else {
                         THREAD_POOL.execute(closure);
                     }
                 }

@@ -14,7 +14,11 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.StoreException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.function.LongConsumer;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -52,6 +56,13 @@ final class GroupLogStorage implements LogStorage {
     private volatile LogEntry lastAppended;
 
     private volatile LongConsumer appendListener = lastIndex -> {};
+
+    /**
+     * The entries that {@link #writeAhead} has handled and JRaft has not appended yet. Used by one thread at a time.
+     */
+    private final Queue<LogEntry> writtenAhead = new ArrayDeque<>();
+
+    private boolean hasWriteAheadFailed;
 
     GroupLogStorage(LogStore store, int group) {
         this.store = store;
@@ -162,12 +173,46 @@ final class GroupLogStorage implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> entries) {
         long last = entries.isEmpty() ? UNCHANGED : entries.getLast().getId().getIndex();
-        boolean written = tryPut("append", last, entries);
+        boolean written = writtenAhead.isEmpty() ? tryPut("append", last, entries) : tryConfirm(entries);
         lastAppended = written && !entries.isEmpty() ? entries.getLast() : null;
         if (lastAppended != null) {
             appendListener.accept(last);
         }
         return written ? entries.size() : 0;
+    }
+
+    /**
+     * Writes the entries that JRaft will append next to several logs, in one atomic batch. Each {@link #appendEntries}
+     * of them then only returns the outcome.
+     */
+    static void writeAhead(LogStore store, Map<GroupLogStorage, List<LogEntry>> appends) {
+        Map<Integer, Long> lastIndexes = new HashMap<>();
+        appends.forEach((log, entries) ->
+                lastIndexes.put(log.group, entries.getLast().getId().getIndex()));
+        try {
+            store.write(lastIndexes, batch -> {
+                for (Map.Entry<GroupLogStorage, List<LogEntry>> append : appends.entrySet()) {
+                    append.getKey().put(batch, append.getValue());
+                }
+            });
+        } catch (StoreException e) {
+            LOG.error(
+                    "cannot write the Raft log; stopping the replicas groups={} operation=append",
+                    lastIndexes.keySet(),
+                    e);
+            appends.keySet().forEach(log -> log.hasWriteAheadFailed = true);
+        }
+        appends.forEach((log, entries) -> log.writtenAhead.addAll(entries));
+    }
+
+    private boolean tryConfirm(List<LogEntry> entries) {
+        for (LogEntry entry : entries) {
+            if (entry != writtenAhead.poll()) {
+                throw new IllegalStateException(
+                        "another entry was written to the Raft log instead of " + entry.getId());
+            }
+        }
+        return !hasWriteAheadFailed;
     }
 
     /** Replaces existing entries while the replica is stopped. */
@@ -176,16 +221,18 @@ final class GroupLogStorage implements LogStorage {
     }
 
     private boolean tryPut(String operation, long lastIndex, List<LogEntry> entries) {
-        return tryWrite(operation, lastIndex, batch -> {
-            for (LogEntry entry : entries) {
-                byte[] key = key(entry.getId().getIndex());
-                byte[] value = encoder.encode(entry);
-                batch.put(family(LogStore.Part.ENTRIES), key, store.seal(key, value));
-                if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
-                    batch.put(family(LogStore.Part.CONFIGURATIONS), key, value);
-                }
+        return tryWrite(operation, lastIndex, batch -> put(batch, entries));
+    }
+
+    private void put(WriteBatch batch, List<LogEntry> entries) throws RocksDBException {
+        for (LogEntry entry : entries) {
+            byte[] key = key(entry.getId().getIndex());
+            byte[] value = encoder.encode(entry);
+            batch.put(family(LogStore.Part.ENTRIES), key, store.seal(key, value));
+            if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
+                batch.put(family(LogStore.Part.CONFIGURATIONS), key, value);
             }
-        });
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -70,7 +71,13 @@ final class InboundConnection extends FrameHandler implements Connection {
 
         @Override
         public void sendResponse(Object response) {
-            channel.writeAndFlush(new MemberFrame(false, id, response).encode(0), channel.voidPromise());
+            ByteBuf frame = new MemberFrame(false, id, response).encode(0);
+            Runnable write = () -> channel.writeAndFlush(frame, channel.voidPromise());
+            if (channel.eventLoop().inEventLoop()) {
+                write.run();
+            } else {
+                submit(channel.eventLoop(), write);
+            }
         }
 
         @Override

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.LogManager;
@@ -17,6 +18,7 @@ import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.util.SegmentList;
 import com.alipay.sofa.jraft.util.ThreadId;
 import com.alipay.sofa.jraft.util.Utils;
+import com.lmax.disruptor.dsl.Disruptor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Method;
@@ -47,6 +49,10 @@ final class JRaftFields {
     private static final VarHandle LOG = field(NodeImpl.class, "logManager", LogManager.class);
     private static final VarHandle LOG_LOCK = field(LogManagerImpl.class, "writeLock", Lock.class);
     private static final VarHandle LOG_MEMORY = field(LogManagerImpl.class, "logsInMemory", SegmentList.class);
+    private static final VarHandle LOG_QUEUE = field(LogManagerImpl.class, "disruptor", Disruptor.class);
+    private static final VarHandle LOG_HAS_FAILED = field(LogManagerImpl.class, "hasError", boolean.class);
+    private static final VarHandle LOG_OPERATION =
+            field(nested(LogManagerImpl.class, "StableClosureEvent"), "done", LogManager.StableClosure.class);
 
     /** The entries that a replica keeps on the heap, and the lock that guards them. */
     record LogMemory(SegmentList<?> entries, Lock lock) {}
@@ -58,6 +64,14 @@ final class JRaftFields {
             return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of JRaft has no field " + name, e);
+        }
+    }
+
+    private static Class<?> nested(Class<?> owner, String name) {
+        try {
+            return Class.forName(owner.getName() + "$" + name);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("this version of JRaft has no class " + name, e);
         }
     }
 
@@ -112,8 +126,24 @@ final class JRaftFields {
     }
 
     static LogMemory logMemory(NodeImpl replica) {
-        LogManagerImpl log = (LogManagerImpl) (LogManager) LOG.get(replica);
+        LogManagerImpl log = log(replica);
         return new LogMemory((SegmentList<?>) LOG_MEMORY.get(log), (Lock) LOG_LOCK.get(log));
+    }
+
+    private static LogManagerImpl log(NodeImpl replica) {
+        return (LogManagerImpl) (LogManager) LOG.get(replica);
+    }
+
+    /** Returns the queue of the operations on a replica's log. */
+    static Disruptor<?> logQueue(NodeImpl replica) {
+        return (Disruptor<?>) LOG_QUEUE.get(log(replica));
+    }
+
+    /** Returns the entries that an event of that queue will append. After an error, JRaft appends none. */
+    static List<LogEntry> entriesToAppend(NodeImpl replica, Object event) {
+        LogManager.StableClosure operation = (LogManager.StableClosure) LOG_OPERATION.get(event);
+        boolean hasFailed = (boolean) LOG_HAS_FAILED.getVolatile(log(replica));
+        return hasFailed || operation == null || operation.getEntries() == null ? List.of() : operation.getEntries();
     }
 
     /** Returns the replicator of a follower, or null if the replica no longer leads it. */

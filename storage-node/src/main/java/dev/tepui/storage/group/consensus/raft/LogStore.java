@@ -191,10 +191,18 @@ final class LogStore implements AutoCloseable {
 
     /** Atomically and durably writes changes of a group's log, whose last index is then {@code lastIndex}. */
     void write(int group, long lastIndex, Changes changes) {
+        write(Map.of(group, lastIndex), changes);
+    }
+
+    /** The same for the logs of several groups. */
+    void write(Map<Integer, Long> lastIndexes, Changes changes) {
         call(db -> {
             sync(db, changes);
             // Other threads may have written in the meantime, but everything with a sequence number is synced.
-            positions.note(group, db.getLatestSequenceNumber(), lastIndex);
+            long sequence = db.getLatestSequenceNumber();
+            for (Map.Entry<Integer, Long> log : lastIndexes.entrySet()) {
+                positions.note(log.getKey(), sequence, log.getValue());
+            }
             return null;
         });
     }
@@ -288,6 +296,7 @@ final class LogStore implements AutoCloseable {
 
     /** Runs a call unless closed; the database stays open meanwhile. */
     <T> T call(Call<T> call) {
+        RaftThreads.STEPS.leave();
         lock.readLock().lock();
         try {
             if (database == null) {

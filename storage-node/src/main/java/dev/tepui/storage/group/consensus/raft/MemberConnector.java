@@ -107,7 +107,7 @@ final class MemberConnector implements AutoCloseable {
         private void await(Duration grace) {
             long left = grace.toNanos() - (System.nanoTime() - begunNanos);
             if (left > 0) {
-                RaftThreads.releaseFollowUps();
+                RaftThreads.STEPS.leave();
                 firstAttempt
                         .handle((connected, failure) -> null)
                         .completeOnTimeout(null, left, TimeUnit.NANOSECONDS)

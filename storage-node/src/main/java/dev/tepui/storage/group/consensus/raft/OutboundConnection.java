@@ -122,7 +122,7 @@ final class OutboundConnection extends FrameHandler {
             return;
         }
         try {
-            channel.eventLoop().execute(() -> write(id, frame, timeoutMillis, onResponse));
+            submit(channel.eventLoop(), () -> write(id, frame, timeoutMillis, onResponse));
         } catch (RejectedExecutionException stopped) {
             throw new RemotingException("this member is stopping", stopped);
         }

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.consensus.raft;
 import com.alipay.sofa.jraft.entity.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -19,10 +20,12 @@ final class ProposalBatches {
     private static final int IN_FLIGHT_MAX = 2;
     private static final int NONE = -1;
 
+    private final Executor loop;
     private final Consumer<Task> next;
     private List<Task> waiting = new ArrayList<>();
     private long waitingBytes;
     private int inFlight;
+    private boolean isSending;
 
     /** Incremented by each {@link #restart}; completions of earlier eras are ignored. */
     private int era;
@@ -30,9 +33,11 @@ final class ProposalBatches {
     /**
      * Creates the batcher.
      *
+     * @param loop sends each batch in one step, so that its receiver on the same loop does not split it
      * @param next receives proposals in order; must complete each, and may do so immediately
      */
-    ProposalBatches(Consumer<Task> next) {
+    ProposalBatches(Executor loop, Consumer<Task> next) {
+        this.loop = loop;
         this.next = next;
     }
 
@@ -61,15 +66,22 @@ final class ProposalBatches {
      * Sends the queued proposals if the limit allows it; {@code ended} is the era of a batch that has just completed.
      */
     private void sendBatch(int ended) {
+        synchronized (this) {
+            inFlight -= ended == era ? 1 : 0;
+            boolean isFull = waiting.size() >= FULL_PROPOSALS || waitingBytes >= FULL_BYTES;
+            if (isSending || waiting.isEmpty() || inFlight >= (isFull ? IN_FLIGHT_MAX : 1)) {
+                return;
+            }
+            isSending = true;
+        }
+        loop.execute(this::sendWaiting);
+    }
+
+    private void sendWaiting() {
         List<Task> batch;
         int present;
         synchronized (this) {
             present = era;
-            inFlight -= ended == present ? 1 : 0;
-            boolean isFull = waiting.size() >= FULL_PROPOSALS || waitingBytes >= FULL_BYTES;
-            if (waiting.isEmpty() || inFlight >= (isFull ? IN_FLIGHT_MAX : 1)) {
-                return;
-            }
             inFlight++;
             batch = waiting;
             waiting = new ArrayList<>();
@@ -78,5 +90,9 @@ final class ProposalBatches {
         // The batch is committed together, so its first proposal represents all.
         ((Proposal) batch.getFirst().getDone()).whenComplete((outcome, failure) -> sendBatch(present));
         batch.forEach(next);
+        synchronized (this) {
+            isSending = false;
+        }
+        sendBatch(NONE);
     }
 }

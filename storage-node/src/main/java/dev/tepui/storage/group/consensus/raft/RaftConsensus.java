@@ -20,7 +20,6 @@ import dev.tepui.storage.task.TaskMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +60,7 @@ public final class RaftConsensus implements Consensus {
     private final RaftSettings settings;
     private final GroupServices.Logs logs;
     private final LogStore store;
+    private final LogWriter writer;
     private final StoredIdentities identities;
     private final HandshakeVerifier handshakeVerifier;
     private final RaftMessenger messenger;
@@ -115,6 +114,7 @@ public final class RaftConsensus implements Consensus {
         suspendDetector = new SuspendDetector(settings.electionTimeoutMs(), System::nanoTime, wallMillis);
         store = LogStore.open(
                 settings.directory().resolve("log"), SyncedPositions.currentBootId(), settings.ring(), reports);
+        writer = new LogWriter(store);
         verification = new LogVerification(store, settings, replicas.keySet());
         identities = new StoredIdentities(store);
         try {
@@ -231,6 +231,7 @@ public final class RaftConsensus implements Consensus {
                     rejected != null && rejected.unwritable());
         }
         JRaftFields.stopReadScanner(node);
+        writer.serve(node);
         replicas.put(spec.group(), replica);
         replica.onMembers(node.getCurrentConf());
         return replica;
@@ -460,17 +461,7 @@ public final class RaftConsensus implements Consensus {
     }
 
     private void transferLeadership() {
-        List<CompletionStage<Void>> leadershipTransfers = new ArrayList<>();
-        for (RaftReplica replica : replicas.values()) {
-            if (replica.isLeader() && replica.status().peers().size() > 1) {
-                leadershipTransfers.add(replica.transferLeadership(null).exceptionally(e -> {
-                    LOG.info("cannot transfer leadership group={} reason={}", replica.group(), FailureText.of(e));
-                    return null;
-                }));
-            }
-        }
-        leadershipTransfers.forEach(
-                transferLeadership -> transferLeadership.toCompletableFuture().join());
+        replicas.values().stream().map(RaftReplica::resign).toList().forEach(CompletableFuture::join);
     }
 
     private void stop() {

@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.task.OperationalException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -36,7 +37,7 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CommitNotice commitNotice = new CommitNotice();
     private final Set<Proposal> outstanding = ConcurrentHashMap.newKeySet();
-    private final ProposalBatches batches = new ProposalBatches(this::apply);
+    private final ProposalBatches batches = new ProposalBatches(RaftThreads.STEPS, this::apply);
     private final Set<CompletableFuture<Void>> barriers = ConcurrentHashMap.newKeySet();
     private final Set<CompletableFuture<Void>> leadershipTransfers = ConcurrentHashMap.newKeySet();
 
@@ -308,6 +309,17 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         RaftThreads.execute(() -> beginTransfer(target, result));
         result.orTimeout(2L * settings.electionTimeoutMs(), TimeUnit.MILLISECONDS);
         return result.whenComplete((done, failure) -> leadershipTransfers.remove(result));
+    }
+
+    /** Transfers the leadership to any other voter, if possible. Never fails. */
+    CompletableFuture<Void> resign() {
+        if (!isLeader() || status().peers().size() <= 1) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return transferLeadership(null).toCompletableFuture().exceptionally(failure -> {
+            LOG.info("cannot transfer leadership group={} reason={}", group, FailureText.of(failure));
+            return null;
+        });
     }
 
     private void beginTransfer(PeerId target, CompletableFuture<Void> result) {

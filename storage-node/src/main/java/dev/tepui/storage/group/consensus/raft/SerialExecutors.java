@@ -46,24 +46,22 @@ final class SerialExecutors implements FixedThreadsExecutorGroup {
     private static final class Lane implements SingleThreadExecutor {
         private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-        /**
-         * The number of unfinished tasks. The caller that adds the first one starts a thread, which drains the queue.
-         */
+        /** The number of unfinished tasks. The caller that adds the first one schedules the lane. */
         private final AtomicInteger open = new AtomicInteger();
 
         @Override
         public void execute(Runnable task) {
             tasks.add(task);
             if (open.getAndIncrement() == 0) {
-                RaftThreads.execute(this::work);
+                RaftThreads.STEPS.execute(this::work);
             }
         }
 
         private void work() {
-            do {
-                RaftThreads.releaseFollowUps();
-                RaftThreads.runStep(() -> RaftThreads.runAndReport(tasks.remove()));
-            } while (open.decrementAndGet() > 0);
+            RaftThreads.runAndReport(tasks.remove());
+            if (open.decrementAndGet() > 0) {
+                RaftThreads.STEPS.execute(this::work);
+            }
         }
 
         @Override

@@ -1,7 +1,7 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import com.alipay.sofa.jraft.core.FSMCallerImpl;
 import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.lmax.disruptor.EventFactory;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.EventPoller;
@@ -13,32 +13,36 @@ import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.EventHandlerGroup;
 import com.lmax.disruptor.dsl.ProducerType;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * A JRaft queue without a thread of its own. Publishing an event starts a task on {@link RaftThreads} that handles all
  * published events in order, in the same batches as a Disruptor thread would. It supports only what JRaft calls.
  */
 public final class SharedDisruptor<T> extends Disruptor<T> {
-    /** The queues whose handlers never wait for a task that they submit. The state machine's handler may. */
-    private static final Set<Class<?>> OWNERS_OF_STEPS = Set.of(NodeImpl.class, LogManagerImpl.class);
+    /** Where the queues of JRaft's classes run. Any other occupies a thread of its own while it has events. */
+    private static final Map<Class<?>, Executor> LOOPS =
+            Map.of(NodeImpl.class, RaftThreads.STEPS, FSMCallerImpl.class, RaftThreads.APPLYING);
 
     private final EventPoller<T> poller;
 
     /** The publications since the task last read the queue. The publisher that raises it from 0 starts the task. */
     private final AtomicInteger signals = new AtomicInteger();
 
-    private final boolean runsSteps;
+    private volatile Runnable scheduler;
     private EventHandler<? super T> handler;
     private ExceptionHandler<? super T> onFailure;
     private volatile boolean stopped;
 
     private SharedDisruptor(EventFactory<T> events, int size, Signal signal) {
         super(events, size, Thread.ofVirtual().factory(), ProducerType.MULTI, signal);
-        runsSteps = OWNERS_OF_STEPS.contains(events.getClass().getNestHost());
+        Executor threads = LOOPS.getOrDefault(events.getClass().getNestHost(), RaftThreads::execute);
+        scheduler = () -> threads.execute(this::drain);
         poller = getRingBuffer().newPoller();
         getRingBuffer().addGatingSequences(poller.getSequence());
     }
@@ -85,32 +89,55 @@ public final class SharedDisruptor<T> extends Disruptor<T> {
 
     private void onPublish() {
         if (signals.getAndIncrement() == 0) {
-            RaftThreads.execute(this::drain);
+            scheduler.run();
         }
     }
 
-    private void drain() {
-        int seen;
-        do {
-            RaftThreads.releaseFollowUps();
-            seen = signals.get();
-            if (runsSteps) {
-                RaftThreads.runStep(this::handleBatch);
-            } else {
-                handleBatch();
-            }
-        } while (signals.addAndGet(-seen) > 0);
+    /** Sets what runs when events wait. Each run must lead to exactly one {@link #drain}. */
+    void scheduleWith(Runnable next) {
+        scheduler = next;
     }
 
-    private void handleBatch() {
+    /** Counts the first waiting events that the visitor accepts, without handling them. A drain must be due. */
+    int peek(int eventsMax, Predicate<? super T> visitor) {
+        EventPoller<T> reader = getRingBuffer().newPoller();
+        reader.getSequence().set(poller.getSequence().get());
+        AtomicInteger accepted = new AtomicInteger();
+        poll(
+                reader,
+                (event, sequence, isLast) -> !stopped && visitor.test(event) && accepted.incrementAndGet() < eventsMax);
+        return accepted.get();
+    }
+
+    /** Handles the waiting events as one batch. */
+    void drain() {
+        drain(Integer.MAX_VALUE);
+    }
+
+    /** Handles the first waiting events as one batch, and schedules the others. */
+    void drain(int eventsMax) {
+        int seen = signals.get();
+        long last = poller.getSequence().get() + eventsMax;
+        poll(poller, (event, sequence, isLast) -> {
+            handle(event, sequence, isLast || sequence == last);
+            return sequence < last;
+        });
+        boolean wasCutShort =
+                poller.getSequence().get() == last && getRingBuffer().getCursor() > last;
+        if (wasCutShort || signals.addAndGet(-seen) > 0) {
+            scheduler.run();
+        }
+    }
+
+    private static <T> void poll(EventPoller<T> events, EventPoller.Handler<T> receiver) {
         try {
-            poller.poll(this::handle);
+            events.poll(receiver);
         } catch (Exception failure) {
-            throw new IllegalStateException("cannot report the failure of an event", failure);
+            throw new IllegalStateException("cannot handle the events of a Raft queue", failure);
         }
     }
 
-    private boolean handle(T event, long sequence, boolean endsBatch) {
+    private void handle(T event, long sequence, boolean endsBatch) {
         try {
             if (!stopped) {
                 handler.onEvent(event, sequence, endsBatch);
@@ -118,7 +145,6 @@ public final class SharedDisruptor<T> extends Disruptor<T> {
         } catch (Exception | Error failure) {
             onFailure.handleEventException(failure, sequence, event);
         }
-        return true;
     }
 
     /** Waits until the events so far have been handled. Later ones are discarded. */

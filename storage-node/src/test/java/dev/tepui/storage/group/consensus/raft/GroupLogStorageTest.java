@@ -2,6 +2,7 @@ package dev.tepui.storage.group.consensus.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -299,6 +301,34 @@ class GroupLogStorageTest {
         assertThat(log.appendEntry(data(1, "x"))).isFalse();
         assertThat(log.truncatePrefix(2)).isFalse();
         assertThat(log.getEntry(1)).isNull();
+    }
+
+    @Test
+    void shouldSyncOnceForTheAppendsOfSeveralGroups() {
+        Map<GroupLogStorage, List<LogEntry>> appends =
+                Map.of(log(1), List.of(data(1, "a"), data(2, "b")), log(2), List.of(data(1, "c")));
+        long before = store.syncs();
+
+        GroupLogStorage.writeAhead(store, appends);
+
+        appends.forEach((log, entries) -> assertThat(entries).allMatch(log::appendEntry));
+        assertThat(store.syncs() - before).isOne();
+        reopen();
+        assertThat(List.of(log(1), log(2)))
+                .map(GroupLogStorage::getLastLogIndex)
+                .containsExactly(2L, 1L);
+    }
+
+    @Test
+    void shouldConfirmOnlyEntriesThatWereWrittenAhead() {
+        GroupLogStorage log = log(1);
+        GroupLogStorage.writeAhead(store, Map.of(log, List.of(data(1, "a"))));
+        assertThatThrownBy(() -> log.appendEntry(data(1, "b"))).isInstanceOf(IllegalStateException.class);
+
+        List<LogEntry> unwritten = List.of(data(2, "c"));
+        store.close();
+        GroupLogStorage.writeAhead(store, Map.of(log, unwritten));
+        assertThat(log.appendEntries(unwritten)).isZero();
     }
 
     private void reopen() {

@@ -6,8 +6,10 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class ProposalBatchesTest {
@@ -16,7 +18,7 @@ class ProposalBatchesTest {
     private final List<Integer> sent = new ArrayList<>();
     private final List<Proposal> proposals = new ArrayList<>();
     private final ProposalBatches batches =
-            new ProposalBatches(task -> sent.add(task.getData().getInt(0)));
+            new ProposalBatches(Runnable::run, task -> sent.add(task.getData().getInt(0)));
 
     private void propose(int number) {
         Proposal proposal = new Proposal();
@@ -77,7 +79,7 @@ class ProposalBatchesTest {
     @Test
     void shouldContinueAtOnceAfterRejections() {
         List<Proposal> rejected = new ArrayList<>();
-        ProposalBatches toNoRecipient = new ProposalBatches(task -> {
+        ProposalBatches toNoRecipient = new ProposalBatches(Runnable::run, task -> {
             rejected.add((Proposal) task.getDone());
             task.getDone().run(new Status(RaftError.EPERM, "Is not leader."));
         });
@@ -87,5 +89,19 @@ class ProposalBatchesTest {
         }
 
         assertThat(rejected).hasSize(10).allMatch(Proposal::isDone);
+    }
+
+    @Test
+    void shouldIncludeTheProposalsThatArriveBeforeItsStep() {
+        Queue<Runnable> steps = new ArrayDeque<>();
+        ProposalBatches delayed =
+                new ProposalBatches(steps::add, task -> sent.add(task.getData().remaining()));
+        delayed.add(new Task(ByteBuffer.allocate(1), new Proposal()));
+        delayed.add(new Task(ByteBuffer.allocate(2), new Proposal()));
+
+        steps.remove().run();
+
+        assertThat(sent).containsExactly(1, 2);
+        assertThat(steps).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.util.LogExceptionHandler;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.dsl.Disruptor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -79,5 +80,21 @@ class SharedDisruptorTest {
 
         assertThat(failures).extracting(Throwable::getMessage).containsExactly("provoked by a test");
         assertThat(handled).containsExactly(1);
+    }
+
+    @Test
+    void shouldEndABatchAtItsLimitAndScheduleTheRest() {
+        List<String> calls = new ArrayList<>();
+        RingBuffer<int[]> ring =
+                start((event, sequence, endsBatch) -> calls.add(event[1] + (endsBatch ? " ends" : "")));
+        SharedDisruptor<int[]> shared = (SharedDisruptor<int[]>) queue;
+        shared.scheduleWith(() -> calls.add("schedule"));
+        IntStream.range(0, 3).forEach(number -> publish(ring, 0, number));
+
+        shared.drain(2);
+        assertThat(shared.peek(5, event -> calls.add("peek " + event[1]))).isOne();
+        shared.drain(1);
+
+        assertThat(calls).containsExactly("schedule", "0", "1 ends", "schedule", "peek 2", "2 ends");
     }
 }
