@@ -181,8 +181,8 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.consensus()::replicas,
                 pool.self().address(),
                 runner)));
-        splitting = add(new SplitCoordinator(
-                new SplitCoordinator.Parts(groups, pool.placements(), pool.consensus()::replica, runner)));
+        splitting = add(new SplitCoordinator(new SplitCoordinator.Parts(
+                groups, pool.placements(), pool.loads()::loads, pool.consensus()::replica, runner)));
         add(new RecoveryRepair(pool, runner));
         comparisons = add(new ReplicaComparisons(pool, runner, limits.verificationMillis()));
         add(new HotGroupDetector(new HotGroupDetector.Parts(
@@ -191,6 +191,7 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.consensus()::replicas,
                 pool.locals()::writtenHashes,
                 pool.locals()::itemBytes,
+                () -> pool.resourcePressure().disk().totalBytes(),
                 runner.machine().processors(),
                 runner)));
         versionUpgrader = add(new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(

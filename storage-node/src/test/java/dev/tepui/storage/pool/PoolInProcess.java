@@ -141,8 +141,8 @@ final class PoolInProcess implements AutoCloseable {
                     new CpuUsage(() -> 1, () -> 0, () -> -1),
                     "local",
                     () -> pool != null && pool.readiness().ready()));
-            splitting = new SplitCoordinator(
-                    new SplitCoordinator.Parts(pool.groups(), placements, consensus::replica, time));
+            splitting = new SplitCoordinator(new SplitCoordinator.Parts(
+                    pool.groups(), placements, pool.loads()::loads, consensus::replica, time));
             moves = new GroupMover(
                     new GroupMover.Parts(pool.groups(), placements, consensus::replicas, self.address(), time));
             runner = new BackgroundRunner(time);

@@ -103,6 +103,8 @@ class PoolProcessTest {
         writer.awaitMore(100);
         pool.startCell();
         pool.use(2);
+        // One of the groups is split, because their number is odd.
+        int groupsPerCell = (GROUPS + 1) / 2;
 
         nodes.forEach(pool::awaitReady);
         // Wait until the first group is moving or has moved, a condition that stays true however slow the machine is.
@@ -119,15 +121,15 @@ class PoolProcessTest {
         writer.avoided.clear();
         await().atMost(PATIENCE)
                 .until(() ->
-                        pool.settledCells().stream().filter(cell -> cell == 1).count() == GROUPS
-                                && pool.settledCells().size() == 2 * GROUPS);
+                        pool.settledCells().stream().filter(cell -> cell == 1).count() == groupsPerCell
+                                && pool.settledCells().size() == 2 * groupsPerCell);
         writer.awaitMore(100);
         // Check one node of each cell, and that the replicas that moved away are deleted.
         writer.check(nodes.get(0), true);
         writer.check(nodes.get(4), true);
         await().atMost(PATIENCE)
-                .until(() -> PoolOfProcesses.replicas(nodes.get(0)) == GROUPS + 1
-                        && PoolOfProcesses.replicas(nodes.get(4)) == GROUPS + 1);
+                .until(() -> PoolOfProcesses.replicas(nodes.get(0)) == groupsPerCell + 1
+                        && PoolOfProcesses.replicas(nodes.get(4)) == groupsPerCell + 1);
         writer.stop();
 
         for (NodeProcess node : nodes) {

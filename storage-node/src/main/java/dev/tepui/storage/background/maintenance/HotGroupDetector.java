@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,7 @@ public final class HotGroupDetector implements Worker {
             Supplier<List<Replica>> replicas,
             IntFunction<List<Integer>> writtenHashes,
             IntToLongFunction itemBytes,
+            LongSupplier volumeBytes,
             int cpus,
             Scheduler scheduler) {}
 
@@ -99,8 +101,11 @@ public final class HotGroupDetector implements Worker {
         }
         GroupLoad load = new GroupLoad(busy, parts.writtenHashes().apply(group));
         return SplitPolicy.forLoad(placement, group, load, parts.cpus())
-                .or(() ->
-                        SplitPolicy.forSize(placement, group, parts.itemBytes().applyAsLong(group)));
+                .or(() -> SplitPolicy.forSize(
+                        placement,
+                        group,
+                        parts.itemBytes().applyAsLong(group),
+                        parts.volumeBytes().getAsLong()));
     }
 
     private CompletionStage<Void> plan(PlannedSplit wanted) {

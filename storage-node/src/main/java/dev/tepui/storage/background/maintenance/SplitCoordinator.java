@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
+import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +56,11 @@ public final class SplitCoordinator implements Worker {
      * @param replica returns this node's replica of a group
      */
     public record Parts(
-            Groups groups, Placements placements, IntFunction<Optional<Replica>> replica, Scheduler scheduler) {}
+            Groups groups,
+            Placements placements,
+            Supplier<GroupLoads> loads,
+            IntFunction<Optional<Replica>> replica,
+            Scheduler scheduler) {}
 
     private final Parts parts;
     private final PeriodicTask task;
@@ -96,7 +102,7 @@ public final class SplitCoordinator implements Worker {
         if (!parts.placements().supports(PoolFeature.SPLITS)) {
             return nothing();
         }
-        return SplitPolicy.forCells(placement)
+        return SplitPolicy.forCells(placement, parts.loads().get())
                 .filter(wanted -> leader(wanted.group())
                         .filter(Replica::isLeaderWithAllVoters)
                         .isPresent())

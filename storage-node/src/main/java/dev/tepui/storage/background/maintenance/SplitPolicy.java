@@ -1,14 +1,14 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.model.pool.CellShares;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
-import java.util.ArrayList;
-import java.util.Collections;
+import dev.tepui.storage.model.pool.RebalancePlanner;
+import dev.tepui.storage.pool.protection.Disk;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -18,14 +18,11 @@ import java.util.stream.IntStream;
  * allow.
  */
 public final class SplitPolicy {
-    /** The largest share of the hashes that a cell may own, relative to the average. */
-    private static final double IMBALANCE_MAX = 1.25;
-
     /** More groups per cell would cost more than a better balance gains. */
     private static final int BALANCING_GROUPS_MAX = 3;
 
     /** A replica of this size is rebuilt in minutes. */
-    static final long GROUP_BYTES_MAX = 10L << 30;
+    private static final long SMALL_GROUP_BYTES = 10L << 30;
 
     /** A group that is busy for more than this fraction of the time is overloaded. */
     private static final double BUSY = 0.5;
@@ -36,48 +33,37 @@ public final class SplitPolicy {
      * Returns the next split needed to spread the hashes evenly over the cells in use; empty if none is needed or
      * possible now.
      */
-    static Optional<PlannedSplit> forCells(Placement placement) {
-        GroupLayout layout = placement.layout();
-        if (!isQuiet(placement) || remainingForCells(placement) == 0) {
-            return Optional.empty();
-        }
-        // Among equally wide groups, prefer the one on the emptiest cell, so that less data has to move.
-        return IntStream.range(0, layout.count())
-                .boxed()
-                .max(Comparator.<Integer>comparingInt(group -> width(layout, group))
-                        .thenComparingLong(group -> -groupsOnSameCell(placement, group)))
-                .flatMap(group -> inTheMiddle(layout, group));
+    static Optional<PlannedSplit> forCells(Placement placement, GroupLoads loads) {
+        // Moves come first, because a child then starts on the cell that must give it away.
+        boolean maySplit = isQuiet(placement)
+                && roomForGroups(placement) > 0
+                && RebalancePlanner.remainingMoves(placement, loads) == 0;
+        return maySplit ? CellShares.afterRebalancing(placement).nextSplit() : Optional.empty();
     }
 
-    /** Returns the number of splits, of the widest group each, after which the hashes spread evenly over the cells. */
+    /** Estimates the number of splits that {@link #forCells} has yet to plan. It is 0 only if there are none. */
     public static int remainingForCells(Placement placement) {
-        GroupLayout layout = placement.layout();
-        int most = Math.min(placement.cells() * BALANCING_GROUPS_MAX, GroupLayout.GROUPS_MAX);
-        List<Integer> widths = IntStream.range(0, layout.count())
-                .mapToObj(group -> width(layout, group))
-                .collect(Collectors.toCollection(ArrayList::new));
-        while (widths.size() < most && !spreadsEvenly(widths, placement.cells())) {
-            Integer widest = Collections.max(widths);
-            widths.remove(widest);
-            widths.addAll(List.of(widest / 2, widest - widest / 2));
-        }
-        return widths.size() - layout.count();
+        int room = roomForGroups(placement);
+        return room <= 0
+                ? 0
+                : Math.min(room, CellShares.afterRebalancing(placement).unevenCells());
     }
 
-    /** Cells get equally many groups regardless of their widths, so the widest groups may end up together. */
-    private static boolean spreadsEvenly(List<Integer> widths, int cells) {
-        int fullest = widths.stream()
-                .mapToInt(width -> width)
-                .sorted()
-                .skip(widths.size() - Math.ceilDiv(widths.size(), cells))
-                .sum();
-        return widths.size() >= cells && (double) fullest * cells <= IMBALANCE_MAX * GroupLayout.HASHES;
+    private static int roomForGroups(Placement placement) {
+        return Math.min(placement.cells() * BALANCING_GROUPS_MAX, GroupLayout.GROUPS_MAX)
+                - placement.layout().count();
+    }
+
+    /** On a large volume, a group may grow while its Raft snapshot fits into half of the reserve. */
+    static long groupBytesMax(long volumeBytes) {
+        return Math.max(SMALL_GROUP_BYTES, Disk.reserveBytes(volumeBytes, Disk.AUTOMATIC_RESERVE) / 2);
     }
 
     /** Returns the split of a group that would take too long to move or rebuild. */
-    static Optional<PlannedSplit> forSize(Placement placement, int group, long bytes) {
-        boolean splits =
-                bytes > GROUP_BYTES_MAX && placement.layout().count() < GroupLayout.GROUPS_MAX && isQuiet(placement);
+    static Optional<PlannedSplit> forSize(Placement placement, int group, long bytes, long volumeBytes) {
+        boolean splits = bytes > groupBytesMax(volumeBytes)
+                && placement.layout().count() < GroupLayout.GROUPS_MAX
+                && isQuiet(placement);
         return splits ? inTheMiddle(placement.layout(), group) : Optional.empty();
     }
 
@@ -110,7 +96,7 @@ public final class SplitPolicy {
 
     /** Returns the split into two equal hash ranges; empty if the group has only one hash. */
     public static Optional<PlannedSplit> inTheMiddle(GroupLayout layout, int group) {
-        int width = width(layout, group);
+        int width = layout.width(group);
         return width < 2
                 ? Optional.empty()
                 : Optional.of(new PlannedSplit(group, layout.firstHash(group) + (width + 1) / 2));
@@ -126,10 +112,6 @@ public final class SplitPolicy {
     private static long groupsOnSameCell(Placement placement, int group) {
         int cell = placement.place(group).cell();
         return placement.places().stream().filter(place -> place.cell() == cell).count();
-    }
-
-    private static int width(GroupLayout layout, int group) {
-        return layout.lastHash(group) - layout.firstHash(group) + 1;
     }
 
     private static boolean isInside(GroupLayout layout, int group, int hash) {

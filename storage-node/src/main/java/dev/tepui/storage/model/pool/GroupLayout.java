@@ -153,6 +153,11 @@ public final class GroupLayout {
         return group;
     }
 
+    /** Returns the number of hashes that a group owns. */
+    public int width(int group) {
+        return lastHash(group) - firstHash(group) + 1;
+    }
+
     /** Returns the split that created a group; empty for an initial group. */
     public Optional<Split> origin(int group) {
         return checked(group) < initial ? Optional.empty() : Optional.of(splits.get(group - initial));

@@ -33,7 +33,8 @@ public record GroupLoads(List<Double> shares, Set<Integer> fullCells) {
     }
 
     /**
-     * Returns the loads after an interval. A group that was split meanwhile passes half of its load to the new group.
+     * Returns the loads after an interval. A group that was split meanwhile keeps half of its load. The new group gets
+     * the other half, or less if it has fewer hashes, because an estimate that is too high would last for days.
      *
      * @param layout the current group layout
      * @param carried the load that each group sustained throughout the interval
@@ -45,7 +46,9 @@ public record GroupLoads(List<Double> shares, Set<Integer> fullCells) {
             Optional<Integer> parent = layout.origin(group).map(GroupLayout.Split::parent);
             double half = parent.map(then::get).orElse(0.0) / 2;
             parent.ifPresent(split -> then.set(split, half));
-            then.add(half);
+            double width = layout.width(group);
+            then.add(half
+                    * Math.min(1, 2 * width / (width + parent.map(layout::width).orElse(0))));
         }
         for (int group = 0; group < then.size(); group++) {
             then.set(group, Math.max(then.get(group) * rest, carried.applyAsDouble(group)));

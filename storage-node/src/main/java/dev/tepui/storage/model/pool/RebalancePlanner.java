@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -43,7 +44,8 @@ public record RebalancePlanner(int group, int to) {
      * <ol>
      *   <li>A group moving to a cell that is being drained is sent back, if its source cell is in use.
      *   <li>A group on a cell that is being drained moves to the cell with the fewest groups.
-     *   <li>Otherwise a group moves from the fullest cell to the emptiest, if their counts differ by more than one.
+     *   <li>Otherwise a group moves from the fullest cell to the emptiest, if their counts differ by more than one. If
+     *       they differ by one, a group moves only to even out the {@link CellShares}.
      *   <li>When no move is pending or in progress, a busy cell moves a group to the least loaded cell. A hot group
      *       therefore ends up alone on its cell.
      * </ol>
@@ -116,9 +118,11 @@ public record RebalancePlanner(int group, int to) {
         private final double[] cellLoads;
 
         private final GroupLoads loads;
+        private final GroupLayout layout;
 
         Cells(Placement placement, GroupLoads loads) {
             this.loads = loads;
+            layout = placement.layout();
             used = placement.cells();
             of = placement.places().stream().mapToInt(Place::cell).toArray();
             from = placement.places().stream().mapToInt(Place::from).toArray();
@@ -155,20 +159,43 @@ public record RebalancePlanner(int group, int to) {
                 fewest = Math.min(fewest, counts[cell]);
             }
             if (counts[fullest] - fewest <= 1) {
-                return Optional.empty();
+                return evenOutShares();
             }
             for (int group = of.length - 1; group >= 0; group--) {
                 if (of[group] == fullest && !isMoving(group)) {
-                    double load = loads.of(group);
-                    int to = bestDestination(load);
-                    boolean stays =
-                            cellLoads[to] + load <= Math.max(CALM, MAX_DESTINATION_LOAD_RATIO * cellLoads[fullest]);
-                    if (stays && counts[fullest] - counts[to] > 1) {
+                    int to = bestDestination(loads.of(group));
+                    if (wouldStay(group, to) && counts[fullest] - counts[to] > 1) {
                         return Optional.of(new RebalancePlanner(group, to));
                     }
                 }
             }
             return Optional.empty();
+        }
+
+        /** Whether the load of the destination would not send a group back. */
+        private boolean wouldStay(int group, int to) {
+            return cellLoads[to] + loads.of(group) <= Math.max(CALM, MAX_DESTINATION_LOAD_RATIO * cellLoads[of[group]]);
+        }
+
+        /** The counts stay within one, so a release that balances only counts does not undo the move. */
+        private Optional<RebalancePlanner> evenOutShares() {
+            CellShares shares = new CellShares(layout, of, used);
+            if (shares.unevenCells() == 0) {
+                return Optional.empty();
+            }
+            int to = IntStream.range(0, used)
+                    .boxed()
+                    .min(Comparator.<Integer>comparingInt(cell -> counts[cell]).thenComparingInt(shares::of))
+                    .orElseThrow();
+            IntUnaryOperator room =
+                    group -> shares.of(of[group]) - shares.of(to) - layout.width(group) - CellShares.ROUNDING;
+            // The product is proportional to the decrease in the variance of the shares.
+            return IntStream.range(0, of.length)
+                    .filter(group -> !isMoving(group) && counts[of[group]] > counts[to])
+                    .filter(group -> room.applyAsInt(group) > 0 && wouldStay(group, to))
+                    .boxed()
+                    .max(Comparator.comparingLong(group -> (long) layout.width(group) * room.applyAsInt(group)))
+                    .map(group -> new RebalancePlanner(group, to));
         }
 
         /**

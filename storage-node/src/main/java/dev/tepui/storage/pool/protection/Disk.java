@@ -12,18 +12,20 @@ public record Disk(long totalBytes, long freeBytes, boolean low, boolean nearlyL
     /** The reserve depends on the volume's size. */
     public static final long AUTOMATIC_RESERVE = -1;
 
-    /**
-     * The space that deletions, log tails and compactions need grows with the data at first, but never exceeds a few of
-     * the store's largest files. A large volume therefore does not need a tenth of its size.
-     */
-    private static final long RESERVE_MAX_BYTES = 20L << 30;
+    /** Deletions, log tails and compactions never need more, so a large volume does not reserve a tenth of its size. */
+    private static final long WORKING_BYTES = 20L << 30;
+
+    /** A larger reserve holds the Raft snapshots of larger groups. */
+    private static final int LARGE_VOLUME_SHARE = 32;
+
+    private static final long RESERVE_MAX_BYTES = 80L << 30;
 
     private static final int RESERVE_SHARE = 10;
 
     /**
      * Evaluates the current state of a volume.
      *
-     * @param reserve the reserve in bytes, or {@link #AUTOMATIC_RESERVE} for a tenth of the volume, at most 20 GiB
+     * @param reserve the reserve in bytes, or {@link #AUTOMATIC_RESERVE}
      * @param wasLow whether the volume was low at the previous check
      */
     static Disk of(long totalBytes, long freeBytes, long reserve, boolean wasLow) {
@@ -40,6 +42,7 @@ public record Disk(long totalBytes, long freeBytes, boolean low, boolean nearlyL
 
     /** Returns the bytes that must stay free. {@code reserve} is in bytes, or {@link #AUTOMATIC_RESERVE}. */
     public static long reserveBytes(long totalBytes, long reserve) {
-        return reserve == AUTOMATIC_RESERVE ? Math.min(totalBytes / RESERVE_SHARE, RESERVE_MAX_BYTES) : reserve;
+        long limit = Math.clamp(totalBytes / LARGE_VOLUME_SHARE, WORKING_BYTES, RESERVE_MAX_BYTES);
+        return reserve == AUTOMATIC_RESERVE ? Math.min(totalBytes / RESERVE_SHARE, limit) : reserve;
     }
 }

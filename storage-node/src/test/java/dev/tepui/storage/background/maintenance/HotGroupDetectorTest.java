@@ -42,6 +42,7 @@ class HotGroupDetectorTest {
                 () -> List.of(group.at("a0")),
                 of -> List.of(100, 200, 300, 400),
                 of -> itemBytes,
+                () -> 1L << 40,
                 4,
                 time));
         busy.start();
@@ -61,14 +62,14 @@ class HotGroupDetectorTest {
 
     @Test
     void shouldSplitALargeGroupInTheMiddle() {
-        itemBytes = SplitPolicy.GROUP_BYTES_MAX + 1;
+        itemBytes = (16L << 30) + 1;
 
         assertThat(plannedAfter(0, 3)).isEqualTo(new PlannedSplit(0, GroupLayout.HASHES / 2));
     }
 
     @Test
     void shouldNotSplitOtherGroups() {
-        itemBytes = SplitPolicy.GROUP_BYTES_MAX;
+        itemBytes = 16L << 30;
 
         assertThat(plannedAfter(20_000, 5)).isNull();
     }

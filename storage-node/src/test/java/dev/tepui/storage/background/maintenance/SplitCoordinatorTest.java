@@ -8,6 +8,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -88,7 +89,11 @@ class SplitCoordinatorTest {
         parent.members().addAll(List.of("a0", "b0", "c0"));
         parent.lead("a0");
         SplitCoordinator splitting = new SplitCoordinator(new SplitCoordinator.Parts(
-                groups, placements, group -> group == 0 ? Optional.of(parent.at("a0")) : Optional.empty(), time));
+                groups,
+                placements,
+                () -> GroupLoads.NONE,
+                group -> group == 0 ? Optional.of(parent.at("a0")) : Optional.empty(),
+                time));
         splitting.start();
         time.pass(patienceMillis);
         splitting.close();

@@ -4,19 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
+import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
+import dev.tepui.storage.model.pool.RebalancePlanner;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SplitPolicyTest {
+    private static final int CELLS_MAX = 10;
     private static final int HALF = GroupLayout.HASHES / 2;
 
     private static Placement pool(int cells, int groups) {
@@ -35,23 +41,78 @@ class SplitPolicyTest {
                 .split(new Split(wanted.group(), child, wanted.firstHash(), 7, 7));
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 1, 1", "1, 2, 2", "1, 3, 8", "2, 3, 8", "1, 4, 4", "3, 3, 3", "1, 6, 16", "3, 2, 6", "3, 4, 12"})
-    void shouldSplitUntilTheCellsGetEqualShares(int initial, int cells, int expected) {
-        Placement placement = pool(cells, initial);
-        for (Optional<PlannedSplit> next = SplitPolicy.forCells(placement);
-                next.isPresent();
-                next = SplitPolicy.forCells(placement)) {
-            assertThat(SplitPolicy.remainingForCells(placement))
-                    .isEqualTo(expected - placement.layout().count());
-            placement = split(placement, next.get());
+    private static Optional<PlannedSplit> forCells(Placement placement) {
+        return SplitPolicy.forCells(placement, GroupLoads.NONE);
+    }
+
+    /** Follows all splits and moves after a change of the number of cells. */
+    private static Placement scale(Placement before, int cells) {
+        Placement placement = before.with(pool(CELLS_MAX, 1).members(), cells);
+        for (int step = 0; step < 1_000; step++) {
+            Optional<PlannedSplit> split = forCells(placement);
+            RebalancePlanner move =
+                    RebalancePlanner.next(placement, GroupLoads.NONE, 1).orElse(null);
+            if (split.isPresent()) {
+                assertThat(SplitPolicy.remainingForCells(placement)).isPositive();
+                placement = split(placement, split.get());
+            } else if (move != null) {
+                placement = placement.moving(move.group(), move.to()).arrived(move.group(), move.to());
+            } else {
+                assertThat(SplitPolicy.remainingForCells(placement)).isZero();
+                return placement;
+            }
         }
-        assertThat(SplitPolicy.remainingForCells(placement)).isZero();
-        GroupLayout layout = placement.layout();
-        assertThat(layout.count()).isEqualTo(expected);
-        assertThat(IntStream.range(0, expected).map(group -> layout.lastHash(group) - layout.firstHash(group) + 1))
-                .as("the widest is always the next")
-                .allMatch(width -> Math.abs(width - GroupLayout.HASHES / expected) <= 1);
+        throw new AssertionError("the rebalancing does not end: " + placement);
+    }
+
+    private static void assertEven(Placement placement) {
+        double[] shares = new double[placement.cells()];
+        for (int hash = 0; hash < GroupLayout.HASHES; hash++) {
+            shares[placement.place(placement.layout().groupOf(hash)).cell()] +=
+                    (double) shares.length / GroupLayout.HASHES;
+        }
+        assertThat(Arrays.stream(shares)).as("%s", placement).allMatch(share -> share > 0.49 && share < 1.26);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1", "1, 2, 2", "1, 3, 3", "2, 3, 4", "1, 4, 4", "3, 3, 3", "1, 6, 6", "3, 2, 4", "3, 4, 9"})
+    void shouldSplitOffTheSharesThatMustMove(int initial, int cells, int expected) {
+        Placement placement = scale(pool(initial, initial), cells);
+
+        assertThat(placement.layout().count()).isEqualTo(expected);
+        assertEven(placement);
+    }
+
+    @Test
+    void shouldNeedFewGroupsWhenItGrowsCellByCell() {
+        List<Placement> steps = Stream.iterate(pool(1, 1), before -> scale(before, before.cells() + 1))
+                .limit(CELLS_MAX)
+                .toList();
+
+        assertThat(steps)
+                .allSatisfy(SplitPolicyTest::assertEven)
+                .map(step -> step.layout().count())
+                .containsExactly(1, 2, 4, 6, 6, 8, 8, 12, 12, 12);
+    }
+
+    @Test
+    void shouldEndEvenOrAtTheLimitAfterAnyScaling() {
+        Random random = new Random(1);
+        for (int run = 0; run < 20; run++) {
+            Placement placement = pool(1, 1 + random.nextInt(3));
+            for (int change = 0; change < 8; change++) {
+                placement = scale(placement, 1 + random.nextInt(CELLS_MAX));
+                if (placement.layout().count() < 3 * placement.cells()) {
+                    assertEven(placement);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 10", "640, 10", "1024, 16", "2560, 40", "16384, 40"})
+    void shouldAllowLargerGroupsOnLargerVolumes(long volumeGibibytes, long groupGibibytes) {
+        assertThat(SplitPolicy.groupBytesMax(volumeGibibytes << 30)).isEqualTo(groupGibibytes << 30);
     }
 
     @Test
@@ -63,25 +124,25 @@ class SplitPolicyTest {
                     SplitPolicy.inTheMiddle(placement.layout(), group).orElseThrow());
         }
 
-        assertThat(SplitPolicy.forCells(placement)).isEmpty();
+        assertThat(forCells(placement)).isEmpty();
     }
 
     @Test
     void shouldNotSplitWhenThereAreEnoughGroups() {
-        assertThat(SplitPolicy.forCells(pool(1, 3))).isEmpty();
-        assertThat(SplitPolicy.forCells(pool(4, 12))).isEmpty();
-        assertThat(SplitPolicy.forCells(pool(1, 1))).as("who wants one group").isEmpty();
-        assertThat(SplitPolicy.forCells(pool(2, 1))).contains(new PlannedSplit(0, HALF));
+        assertThat(forCells(pool(1, 3))).isEmpty();
+        assertThat(forCells(pool(4, 12))).isEmpty();
+        assertThat(forCells(pool(1, 1))).as("who wants one group").isEmpty();
+        assertThat(forCells(pool(2, 1))).contains(new PlannedSplit(0, HALF));
     }
 
     @Test
     void shouldNotSplitDuringAnotherSplitOrMove() {
         Placement placement = pool(2, 3);
-        assertThat(SplitPolicy.forCells(placement)).isPresent();
-        assertThat(SplitPolicy.forCells(placement.moving(0, 1))).isEmpty();
-        assertThat(SplitPolicy.forCells(placement.splitting(1, 30_000))).isEmpty();
+        assertThat(forCells(placement)).isPresent();
+        assertThat(forCells(placement.moving(0, 1))).isEmpty();
+        assertThat(forCells(placement.splitting(1, 30_000))).isEmpty();
         MemberList members = placement.members();
-        assertThat(SplitPolicy.forCells(Placement.initial(members, 3)))
+        assertThat(forCells(Placement.initial(members, 3)))
                 .as("the placement of the groups is not recorded")
                 .isEmpty();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -105,5 +106,21 @@ class RebalancePlannerTest {
                         - used.stream().min(Long::compare).orElseThrow())
                 .as("seed %d", seed)
                 .isLessThanOrEqualTo(1);
+    }
+
+    @Test
+    void shouldMoveANarrowChildAwayFromABusyCell() {
+        Placement placement =
+                Placement.initial(ScalingPools.members(2), 2).first().with(ScalingPools.members(3), 3);
+        placement = placement
+                .splitting(0, 21_845)
+                .split(new GroupLayout.Split(0, 2, 21_845, 10, 0))
+                .moving(2, 2)
+                .arrived(2, 2);
+        placement = placement.splitting(1, 54_613).split(new GroupLayout.Split(1, 3, 54_613, 10, 0));
+
+        GroupLoads loads = new GroupLoads(List.of(0.8, 0.8), Set.of()).after(0, placement.layout(), group -> 0);
+
+        assertThat(RebalancePlanner.next(placement, loads, 2)).contains(new RebalancePlanner(3, 2));
     }
 }

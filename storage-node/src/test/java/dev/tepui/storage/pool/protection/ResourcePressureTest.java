@@ -119,9 +119,10 @@ class ResourcePressureTest {
     void shouldReserveATenthButNeverMoreThanALargeVolumeNeeds() {
         assertThat(Disk.of(TOTAL, LOW, Disk.AUTOMATIC_RESERVE, false).low()).isTrue();
         assertThat(Disk.of(TOTAL, LOW + 1, Disk.AUTOMATIC_RESERVE, false).low()).isFalse();
-        assertThat(Disk.of(10L << 40, 21L << 30, Disk.AUTOMATIC_RESERVE, false).low())
+        assertThat(Disk.of(10L << 40, 81L << 30, Disk.AUTOMATIC_RESERVE, false).low())
                 .isFalse();
-        assertThat(Disk.of(10L << 40, 19L << 30, Disk.AUTOMATIC_RESERVE, false).low())
+        assertThat(Disk.reserveBytes(500L << 30, Disk.AUTOMATIC_RESERVE)).isEqualTo(20L << 30);
+        assertThat(Disk.of(10L << 40, 79L << 30, Disk.AUTOMATIC_RESERVE, false).low())
                 .isTrue();
         assertThat(Disk.of(TOTAL, 0, 0, false).low()).isFalse();
         assertThat(Disk.of(TOTAL, 0, 0, false).nearlyLow()).isFalse();

@@ -27,7 +27,8 @@ final class JRaftOptions {
         // JRaft keeps a third of these threads forever, for each group.
         options.setRpcProcessorThreadPoolSize(2);
         options.setAppendEntriesExecutors(new SerialExecutors());
-        options.setRpcInstallSnapshotTimeout((int) TimeUnit.MINUTES.toMillis(30));
+        // Enough for the largest group, of 40 GiB, at 6 MB/s.
+        options.setRpcInstallSnapshotTimeout((int) TimeUnit.HOURS.toMillis(2));
         options.setDisableCli(true);
         options.setRaftOptions(raft(settings));
         return options;
