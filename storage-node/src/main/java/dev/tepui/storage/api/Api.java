@@ -186,28 +186,28 @@ public final class Api {
                         conflicts,
                         parts.scheduler(),
                         parts.scheduler().machine()::uuid,
-                        pool.clock()::estimateMillis,
+                        pool.clock(),
                         pool.placements()::poolVersion),
                 parts.adaptation().storedTokens());
         Map<String, Operation> others = new TreeMap<>(StreamOperations.of(
                 pool.tables(),
                 pool.router(),
                 settings.region(),
-                pool.clock()::timestampMillis,
-                new StreamRetention(pool.clock()::millisOrZero, settings.streamRetentionMillis())));
+                pool.clock(),
+                new StreamRetention(pool.clock(), settings.streamRetentionMillis())));
         Backups backups = pool.backups(parts.objectStores().ofPool() != null);
         others.putAll(BackupOperations.of(pool.tables(), backups, parts.provisioning(), encryption));
         others.putAll(ImportExportOperations.of(model, pool.tables(), backups, encryption));
         others.putAll(BulkOperations.of(model, pool.tables(), backups, settings.region()));
         others.putAll(GlobalTableOperations.of(pool.tables(), settings.region()));
-        others.putAll(PolicyOperations.of(pool.tables(), parts.provisioning(), pool.clock()::timestampMillis));
+        others.putAll(PolicyOperations.of(pool.tables(), parts.provisioning(), pool.clock()));
         others.putAll(InsightsOperations.of(pool.tables(), parts.provisioning(), pool.hotKeys()));
         ScalableTargets targets = new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion);
         others.putAll(ScalingOperations.of(
                 targets,
                 parts.provisioning(),
                 settings.region(),
-                pool.clock()::timestampMillis,
+                pool.clock(),
                 parts.scheduler().machine()::uuid));
         return new Operations(
                 model,
@@ -219,7 +219,7 @@ public final class Api {
                         parts.provisioning(),
                         encryption,
                         settings.collectionMaxBytes(),
-                        pool.clock()::timestampMillis,
+                        pool.clock(),
                         pool.placements()::poolVersion,
                         parts.capacities(),
                         pool.hotKeys().counters(),

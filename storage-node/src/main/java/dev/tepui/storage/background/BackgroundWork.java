@@ -171,7 +171,7 @@ public final class BackgroundWork implements AutoCloseable {
                         group -> RaftLeadership.of(pool.consensus(), group))));
         add(new ExpiryIndexer(groups, tables::current, pool::leads, runner));
         add(new TimeMarker(new TimeMarker.Parts(
-                groups, tables::current, pool::leads, pool.clock()::millis, pool.placements()::poolVersion, runner)));
+                groups, tables::current, pool::leads, pool.clock(), pool.placements()::poolVersion, runner)));
         transactionRecovery = add(new TransactionRecovery(groups, pool::leads, runner));
         add(new GroupRebalancer(
                 new GroupRebalancer.Parts(groups, pool.placements(), pool.loads()::loads, pool::leads, runner)));
@@ -205,7 +205,7 @@ public final class BackgroundWork implements AutoCloseable {
                 groups,
                 tables::current,
                 pool::leads,
-                pool.clock()::millis,
+                pool.clock(),
                 runner,
                 limits.collectionMaxBytes(),
                 parts.expired())));
@@ -241,8 +241,8 @@ public final class BackgroundWork implements AutoCloseable {
         PoolMember pool = parts.pool();
         Groups groups = pool.groups();
         Supplier<Catalogue> catalogue = pool.tables()::current;
-        FinalBackupStep finalBackups = new FinalBackupStep(groups, pool::poolId, pool.clock()::estimateMillis);
-        GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock()::timestampMillis, parts.runner());
+        FinalBackupStep finalBackups = new FinalBackupStep(groups, pool::poolId, pool.clock());
+        GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock(), parts.runner());
         return List.of(
                 sealing,
                 new TableRemovalStep(groups, catalogue, finalBackups),
@@ -252,12 +252,12 @@ public final class BackgroundWork implements AutoCloseable {
                 new TimeToLivePropagationStep(groups),
                 new VersionCleanupStep(groups),
                 new MigrationStep(groups),
-                new StreamExpiryStep(groups, pool.clock()::millisOrZero, streamRetentionMillis),
+                new StreamExpiryStep(groups, pool.clock(), streamRetentionMillis),
                 new ReplacedTableReleaseStep(
                         groups,
                         catalogue,
                         finalBackups,
-                        pool.clock()::timestampMillis,
+                        pool.clock(),
                         parts.objectStores().ofPool() != null));
     }
 
@@ -271,19 +271,13 @@ public final class BackgroundWork implements AutoCloseable {
         return new ChangeLogTrimmer(
                 new ChangeLogTrimmer.Parts(pool.groups(), pool.tables()::current, pool::leads, runner),
                 new ChangeLogTrimmer.Retention(
-                        pool.clock()::millisOrZero,
-                        retentionMillis,
-                        Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
+                        pool.clock(), retentionMillis, Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
     }
 
     private static JobScheduler.Parts jobParts(Parts parts) {
         PoolMember pool = parts.pool();
         return new JobScheduler.Parts(
-                pool.groups(),
-                pool.tables()::current,
-                pool::leadsWithTime,
-                pool.clock()::timestampMillis,
-                parts.runner());
+                pool.groups(), pool.tables()::current, pool::leadsWithTime, pool.clock(), parts.runner());
     }
 
     private static TableAutoscaler tableScaling(PoolMember pool, BackgroundRunner runner) {
@@ -292,7 +286,7 @@ public final class BackgroundWork implements AutoCloseable {
                 new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion),
                 pool.consumption(),
                 () -> pool.leadsWithTime(Replica.CATALOGUE),
-                pool.clock()::timestampMillis,
+                pool.clock(),
                 runner.machine()::uuid,
                 runner));
     }
@@ -302,8 +296,7 @@ public final class BackgroundWork implements AutoCloseable {
         return new ArchiveWork(
                 new ArchiveContext(
                         pool.router(),
-                        new ArchiveContext.CatalogueAccess(
-                                pool.tables()::current, pool.tables()::latest, pool.clock()::millis),
+                        new ArchiveContext.CatalogueAccess(pool.tables()::current, pool.tables()::latest, pool.clock()),
                         pool::leads,
                         parts.runner(),
                         new PooledArchiveThreads(parts.runner()),

@@ -14,6 +14,7 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.node.admin.AccessState;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
@@ -21,8 +22,6 @@ import dev.tepui.storage.pool.provisioning.OperatorReviews;
 import dev.tepui.storage.pool.provisioning.TokenReviews;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.function.Supplier;
 
 /** Wires together the authentication and authorization of the node's client API. */
 final class AccessControl {
@@ -33,7 +32,7 @@ final class AccessControl {
 
     private final AccessFile file;
     private final Scheduler scheduler;
-    private final Supplier<OptionalLong> poolMillis;
+    private final PoolTime poolTime;
     private final RecentDenials rejections = new RecentDenials(this::epochMillis);
     private final GrantCache grantCache;
     private final AccessGate access;
@@ -83,18 +82,12 @@ final class AccessControl {
      * Reads the settings.
      *
      * @param settings the path of the {@link AccessFile}
-     * @param poolMillis the time by the majority of clocks; empty while unknown
      * @param counted the observer that is notified of each denial
      * @throws Configuration.InvalidException if the settings cannot be read
      */
-    AccessControl(
-            Path settings,
-            Scheduler scheduler,
-            Supplier<OptionalLong> poolMillis,
-            Roles roles,
-            DenialObserver counted) {
+    AccessControl(Path settings, Scheduler scheduler, PoolTime poolTime, Roles roles, DenialObserver counted) {
         this.scheduler = scheduler;
-        this.poolMillis = poolMillis;
+        this.poolTime = poolTime;
         this.file = Configuration.load(() -> new AccessFile(settings));
         this.grantCache = roles.grantCache(scheduler);
         StsEndpoint logins = new StsEndpoint(
@@ -137,7 +130,7 @@ final class AccessControl {
     }
 
     private void refreshClockOffset() {
-        aheadMillis = poolMillis.get().orElseGet(scheduler.machine()::epochMillis) - scheduler.nowMillis();
+        aheadMillis = poolTime.millis().orElseGet(scheduler.machine()::epochMillis) - scheduler.nowMillis();
     }
 
     private long epochMillis() {

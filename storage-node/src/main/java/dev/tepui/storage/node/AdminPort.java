@@ -63,7 +63,7 @@ final class AdminPort {
         TableStates states = new TableStates(new TableStates.Parts(
                 groups,
                 configuration.region(),
-                pool.clock()::millis,
+                pool.clock(),
                 tables::current,
                 backups::unavailableReason,
                 pool::isVectorBackfillPaused,

@@ -6,12 +6,11 @@ import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.sink.Poster;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.node.admin.AdminToken;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.region.RegionLink;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** A node's connections to everything but the other members of its pool. */
 public interface Network extends AutoCloseable {
@@ -27,8 +26,8 @@ public interface Network extends AutoCloseable {
     /** Returns the connection to the operator, or null if the pool has none. Called once. */
     OperatorConnection connectToOperator(AdminToken token);
 
-    /** Returns the link to other regions. Called once. {@code poolMillis} is empty while the pool's time is unknown. */
-    RegionLink connectToRegions(Scheduler scheduler, Supplier<OptionalLong> poolMillis);
+    /** Returns the link to other regions. Called once. {@code poolTime} is empty while the pool's time is unknown. */
+    RegionLink connectToRegions(Scheduler scheduler, PoolTime poolTime);
 
     /** Opens the admin port, and prepares the others. Blocks. Called once, after {@link #connectToRegions}. */
     Listeners listen(Endpoints endpoints);

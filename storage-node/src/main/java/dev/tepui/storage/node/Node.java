@@ -154,7 +154,7 @@ public final class Node implements AutoCloseable {
             CpuUsage cpus = adapters.cpus();
             pool = closing.add(poolMember(directory, placements, cpus));
             runner = new BackgroundRunner(scheduler, pool.router().admission().budget());
-            regions = network.connectToRegions(scheduler, pool.clock()::millis);
+            regions = network.connectToRegions(scheduler, pool.clock());
             SinkWiring sinks = closing.add(new SinkWiring(configuration, pool, runner, credentials));
             load = new LoadMeter(loadSources(cpus), scheduler);
             ObjectStores plain = network.openObjectStores();
@@ -337,7 +337,7 @@ public final class Node implements AutoCloseable {
         AccessControl.Roles roles =
                 new AccessControl.Roles(operatorOrNull, directory.rights(), pool, configuration.region());
         AccessMetrics counted = new AccessMetrics(metrics);
-        return new AccessControl(configuration.accessFile(), scheduler, pool.clock()::millis, roles, counted);
+        return new AccessControl(configuration.accessFile(), scheduler, pool.clock(), roles, counted);
     }
 
     private void registerMetrics() {

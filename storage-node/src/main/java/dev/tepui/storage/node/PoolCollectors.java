@@ -54,10 +54,6 @@ record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, Boo
                 new HotKeyMetrics(pool.locals()::catalogue, pool.hotKeys().counters()));
         metrics.register(new MigrationMetrics(work.migrations()::statuses, pool.clock()::timestampMillis));
         metrics.register(new RecoveryMetrics(new RecoveryMetrics.Sources(
-                pool.locals()::catalogue,
-                pool.router()::count,
-                pool::leads,
-                pool.locals()::read,
-                pool.clock()::timestampMillis)));
+                pool.locals()::catalogue, pool.router()::count, pool::leads, pool.locals()::read, pool.clock())));
     }
 }

@@ -3,16 +3,15 @@ package dev.tepui.storage.node;
 import dev.tepui.storage.api.http.ForwardedRequests;
 import dev.tepui.storage.node.metrics.RegionCaMetrics;
 import dev.tepui.storage.node.tls.RegionTls;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionClient;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.pool.region.RegionServer;
 import io.vertx.core.Vertx;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Supplier;
 
 /** Owns a node's client and server for cross-region traffic. Neither exists if the pool has no peer regions. */
 final class RegionPort implements AutoCloseable {
@@ -20,24 +19,24 @@ final class RegionPort implements AutoCloseable {
 
     private final Configuration configuration;
     private final Vertx vertx;
-    private final Supplier<OptionalLong> poolMillis;
+    private final PoolTime poolTime;
     private final RegionTls tls;
     private final RegionClient client;
     private final ExecutorService executor;
     private RegionServer server;
 
     /** Does not connect or listen until {@link #start}. */
-    RegionPort(Configuration configuration, Vertx vertx, Scheduler scheduler, Supplier<OptionalLong> poolMillis) {
+    RegionPort(Configuration configuration, Vertx vertx, Scheduler scheduler, PoolTime poolTime) {
         this.configuration = configuration;
         this.vertx = vertx;
-        this.poolMillis = poolMillis;
+        this.poolTime = poolTime;
         // The queue is bounded by the number of requests that the server accepts concurrently.
         executor = scheduler.machine().newPool("region", THREADS, Integer.MAX_VALUE);
         tls = configuration.regions().open(configuration.region());
         client = tls == null
                 ? null
                 : new RegionClient(new RegionClient.Parts(
-                        vertx, scheduler, configuration.region(), tls::peers, tls.key(), poolMillis));
+                        vertx, scheduler, configuration.region(), tls::peers, tls.key(), poolTime));
     }
 
     RegionLink link() {
@@ -57,7 +56,7 @@ final class RegionPort implements AutoCloseable {
         server = new RegionServer(new RegionServer.Parts(
                 tls::peers,
                 tls.key(),
-                poolMillis,
+                poolTime,
                 endpoints.regions().host(),
                 endpoints.regions()::take,
                 new ForwardedRequests(endpoints.api().api())::execute,

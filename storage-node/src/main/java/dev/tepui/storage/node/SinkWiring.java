@@ -13,7 +13,7 @@ import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.pool.PoolMember;
-import java.util.function.LongSupplier;
+import dev.tepui.storage.pool.placement.PoolTime;
 
 /** Connects stream sinks to their HTTP, function and Kafka destinations. */
 final class SinkWiring implements AutoCloseable {
@@ -44,17 +44,17 @@ final class SinkWiring implements AutoCloseable {
 
     SinkConsumers consumers(Poster poster, SinkObserver observer, NodeExtension extension) {
         String region = configuration.region();
-        LongSupplier epochMillis = pool.clock()::millisOrZero;
+        PoolTime poolTime = pool.clock();
         Destination.Factory functions =
                 extension.decorateFunctions(new FunctionDestinations(dispatcher, tokens, region));
-        Destination.Factory kafka = new KafkaDestinations(runner, credentials, region, epochMillis);
+        Destination.Factory kafka = new KafkaDestinations(runner, credentials, region, poolTime);
         return new SinkConsumers(new SinkConsumers.Parts(
                 poster,
                 credentials,
                 functions,
                 kafka,
                 region,
-                epochMillis,
+                poolTime,
                 runner.machine().random(),
                 observer));
     }

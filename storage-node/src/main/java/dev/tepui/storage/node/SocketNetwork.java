@@ -9,15 +9,14 @@ import dev.tepui.storage.background.sink.Poster;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.region.RegionLink;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** The real {@link Network}, on Vert.x and the AWS SDK. */
 final class SocketNetwork implements Network {
@@ -61,8 +60,8 @@ final class SocketNetwork implements Network {
     }
 
     @Override
-    public RegionLink connectToRegions(Scheduler scheduler, Supplier<OptionalLong> poolMillis) {
-        regions = closing.add(new RegionPort(configuration, vertx, scheduler, poolMillis));
+    public RegionLink connectToRegions(Scheduler scheduler, PoolTime poolTime) {
+        regions = closing.add(new RegionPort(configuration, vertx, scheduler, poolTime));
         return regions.link();
     }
 

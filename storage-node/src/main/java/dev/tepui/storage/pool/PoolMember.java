@@ -135,13 +135,14 @@ public final class PoolMember implements AutoCloseable {
                 locals::readingNanos,
                 resourcePressure::disk));
         leadership = new LeadershipBalancer(supervision.members, loads::leader);
-        tables = newTables();
+
         clock = new PoolClock(new PoolClock.Parts(
                 placements.get().members(),
                 parts.self(),
                 consensus.messenger(),
                 parts.scheduler(),
                 machine::epochMillis));
+        tables = newTables();
         capacityClient = capacityClient();
         tokenBuckets = new LocalTokenBuckets(
                 parts.self().address(),
@@ -180,7 +181,7 @@ public final class PoolMember implements AutoCloseable {
                         () -> router.barrier(Replica.CATALOGUE),
                         new ReplicatedTables.Follower(locals::catalogue, () -> locals.appliedIndex(Replica.CATALOGUE)),
                         parts.scheduler(),
-                        new ReplicatedTables.Identity(machine::uuid, this::agreedMillis, this::poolId, parts.region()))
+                        new ReplicatedTables.Identity(machine::uuid, clock, this::poolId, parts.region()))
                 .withVectorMemoryCheck(new VectorMemoryCheck(router, this::roomForVectors));
     }
 
@@ -341,12 +342,6 @@ public final class PoolMember implements AutoCloseable {
         return tables;
     }
 
-    /** A backup, an export or a table with a time in the future would wait for that time. */
-    private long agreedMillis() {
-        return clock.estimateMillis()
-                .orElseThrow(() -> new Groups.UnavailableException("a majority of the clocks has not agreed yet"));
-    }
-
     /** Returns the pool ID. Throws {@link Groups.UnavailableException} until this node has joined a pool. */
     public String poolId() {
         return membership()
@@ -364,7 +359,7 @@ public final class PoolMember implements AutoCloseable {
                 this::poolId,
                 hasObjectStore,
                 parts.placements()::poolVersion,
-                this::agreedMillis,
+                clock,
                 machine.random()::nextInt);
     }
 

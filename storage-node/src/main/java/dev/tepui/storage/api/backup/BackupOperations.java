@@ -31,11 +31,11 @@ public final class BackupOperations {
      */
     public static Map<String, Operation> of(
             Tables tables, Backups backups, Provisioning provisioning, TableEncryption encryption) {
-        BackupLookup lookup = new BackupLookup(tables, backups.epochMillis());
-        TableDescription described = new TableDescription(backups.epochMillis(), encryption);
+        BackupLookup lookup = new BackupLookup(tables, backups.poolTime()::agreedMillis);
+        TableDescription described = new TableDescription(backups.poolTime()::agreedMillis, encryption);
         BackupDescription description = new BackupDescription(described);
         ContinuousBackupsDescription continuous =
-                new ContinuousBackupsDescription(backups.groups(), backups.epochMillis());
+                new ContinuousBackupsDescription(backups.groups(), backups.poolTime()::agreedMillis);
         RestoreRequestHandler restoring = new RestoreRequestHandler(tables, provisioning, described);
         return Map.of(
                 "CreateBackup", new CreateBackup(lookup, backups, description),

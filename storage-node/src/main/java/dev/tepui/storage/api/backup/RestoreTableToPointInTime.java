@@ -38,7 +38,7 @@ record RestoreTableToPointInTime(BackupLookup lookup, Backups backups, RestoreRe
                                 backups.groups(),
                                 catalogue,
                                 source,
-                                backups.epochMillis().getAsLong())
+                                backups.poolTime().agreedMillis())
                         .thenCompose(history ->
                                 restore(call, select(call, catalogue.get(source), history, moment), moment)));
     }

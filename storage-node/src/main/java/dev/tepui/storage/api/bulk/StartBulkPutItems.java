@@ -54,7 +54,7 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
     }
 
     private long now() {
-        return backups.epochMillis().getAsLong();
+        return backups.poolTime().agreedMillis();
     }
 
     private CompletionStage<Job> begin(Call call, BulkPutRequest request, Catalogue catalogue) {

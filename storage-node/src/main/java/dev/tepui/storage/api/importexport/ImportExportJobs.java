@@ -39,7 +39,7 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
     }
 
     long now() {
-        return backups.epochMillis().getAsLong();
+        return backups.poolTime().agreedMillis();
     }
 
     /** The request that is stored in a job. */

@@ -2,10 +2,10 @@ package dev.tepui.storage.api.policy;
 
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 
 /** The operations on resource-based policies. */
 public final class PolicyOperations {
@@ -15,11 +15,11 @@ public final class PolicyOperations {
     private PolicyOperations() {}
 
     /** The operations by name. They are thread-safe. */
-    public static Map<String, Operation> of(Tables tables, Provisioning provisioning, LongSupplier epochMillis) {
+    public static Map<String, Operation> of(Tables tables, Provisioning provisioning, PoolTime poolTime) {
         PolicyLookup lookup = new PolicyLookup(tables);
         return Map.of(
                 "DeleteResourcePolicy", new DeleteResourcePolicy(lookup, provisioning),
                 "GetResourcePolicy", new GetResourcePolicy(lookup),
-                "PutResourcePolicy", new PutResourcePolicy(lookup, provisioning, epochMillis));
+                "PutResourcePolicy", new PutResourcePolicy(lookup, provisioning, poolTime));
     }
 }

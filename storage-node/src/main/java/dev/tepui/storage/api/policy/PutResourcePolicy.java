@@ -7,17 +7,16 @@ import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.TableChange;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.PolicyJson;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** PutResourcePolicy: attaches a policy to a table or stream, through the operator where there is one. */
-record PutResourcePolicy(PolicyLookup lookup, Provisioning provisioning, LongSupplier epochMillis)
-        implements Operation {
+record PutResourcePolicy(PolicyLookup lookup, Provisioning provisioning, PoolTime poolTime) implements Operation {
     private static final Logger LOG = LoggerFactory.getLogger(PutResourcePolicy.class);
 
     @Override
@@ -31,7 +30,7 @@ record PutResourcePolicy(PolicyLookup lookup, Provisioning provisioning, LongSup
             lookup.checkSupported(policy);
             boolean staysInside = call.request().isTrue("ConfirmRemoveSelfResourceAccess")
                     || !provisioning.enforcesPolicies()
-                    || !RequestPolicies.locksOut(policy, call, found.table(), found.arn(), epochMillis.getAsLong());
+                    || !RequestPolicies.locksOut(policy, call, found.table(), found.arn(), poolTime.timestampMillis());
             if (!staysInside) {
                 throw ApiError.validation("The policy would prevent you from changing it again. To apply"
                         + " it anyway, set ConfirmRemoveSelfResourceAccess to true");

@@ -2,13 +2,13 @@ package dev.tepui.storage.api.scaling;
 
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,16 +40,11 @@ public final class ScalingOperations {
      *
      * @param provisioning updates tables
      * @param region the region in ARNs
-     * @param epochMillis the clock
      * @param ids generates the IDs of new targets, policies and actions
      */
     public static Map<String, Operation> of(
-            ScalableTargets stored,
-            Provisioning provisioning,
-            String region,
-            LongSupplier epochMillis,
-            Supplier<UUID> ids) {
-        Targets targets = new Targets(stored, epochMillis, ids);
+            ScalableTargets stored, Provisioning provisioning, String region, PoolTime poolTime, Supplier<UUID> ids) {
+        Targets targets = new Targets(stored, poolTime, ids);
         Arns arns = new Arns(region);
         Map<String, Operation> operations = new TreeMap<>();
         operations.put("DeleteScalingPolicy", new DeleteScalingPolicy(targets));

@@ -6,21 +6,20 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * Looks up and changes the pool's scalable targets on behalf of requests. Thread-safe.
  *
- * @param epochMillis the clock
  * @param ids generates the IDs of new targets, policies and actions
  */
-record Targets(ScalableTargets stored, LongSupplier epochMillis, Supplier<UUID> ids) {
+record Targets(ScalableTargets stored, PoolTime poolTime, Supplier<UUID> ids) {
     /** The empty response of operations that return nothing. */
     static final ResponseBody NOTHING = out -> out.beginObject().endObject();
 
@@ -81,6 +80,6 @@ record Targets(ScalableTargets stored, LongSupplier epochMillis, Supplier<UUID> 
     }
 
     long now() {
-        return epochMillis.getAsLong();
+        return poolTime.timestampMillis();
     }
 }

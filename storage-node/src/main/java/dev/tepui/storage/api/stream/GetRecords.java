@@ -12,6 +12,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.pool.admission.Demand;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.StreamRecordJson;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 
 /** GetRecords: returns the next records of a shard. */
 final class GetRecords implements Operation {
@@ -31,17 +31,17 @@ final class GetRecords implements Operation {
     private static final int RESPONSE_MAX_BYTES = 1 << 20;
 
     private final StreamLookup streams;
-    private final LongSupplier epochMillis;
+    private final PoolTime poolTime;
 
-    GetRecords(StreamLookup streams, LongSupplier epochMillis) {
+    GetRecords(StreamLookup streams, PoolTime poolTime) {
         this.streams = streams;
-        this.epochMillis = epochMillis;
+        this.poolTime = poolTime;
     }
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
-        ShardIterator iterator = ShardIterator.parse(request.string("ShardIterator"), epochMillis.getAsLong());
+        ShardIterator iterator = ShardIterator.parse(request.string("ShardIterator"), poolTime.timestampMillis());
         Long limit = request.number("Limit");
         if (limit != null && limit > RECORDS_MAX) {
             throw ApiError.invalidParameter("Limit should be less than or equal to " + RECORDS_MAX);
@@ -72,8 +72,8 @@ final class GetRecords implements Operation {
     private CompletionStage<ResponseBody> read(
             MeteredReads reads, ShardIterator iterator, StreamLookup.Found found, int most) {
         if (iterator.target() != null) {
-            String next =
-                    iterator.movedTo(iterator.after(), epochMillis.getAsLong()).text();
+            String next = iterator.movedTo(iterator.after(), poolTime.timestampMillis())
+                    .text();
             return CompletableFuture.completedFuture(out -> write(out, iterator, found, List.of(), next));
         }
         Read read = new Read.GetChanges(iterator.table(), iterator.after(), most, RESPONSE_MAX_BYTES);
@@ -122,7 +122,7 @@ final class GetRecords implements Operation {
         Position next = over ? StreamShard.justBefore(end.at()) : page.upTo();
         String nextText = over && end.isKnown()
                 ? null
-                : iterator.movedTo(next, epochMillis.getAsLong()).text();
+                : iterator.movedTo(next, poolTime.timestampMillis()).text();
         return out -> write(out, iterator, found, changes, nextText);
     }
 

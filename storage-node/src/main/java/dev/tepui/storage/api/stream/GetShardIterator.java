@@ -6,12 +6,12 @@ import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.SequenceNumber;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 
 /** GetShardIterator: returns the position at which to start reading a shard. */
 final class GetShardIterator implements Operation {
@@ -22,11 +22,11 @@ final class GetShardIterator implements Operation {
     private static final String AT_TIMESTAMP = "AT_TIMESTAMP";
 
     private final StreamLookup streams;
-    private final LongSupplier epochMillis;
+    private final PoolTime poolTime;
 
-    GetShardIterator(StreamLookup streams, LongSupplier epochMillis) {
+    GetShardIterator(StreamLookup streams, PoolTime poolTime) {
         this.streams = streams;
-        this.epochMillis = epochMillis;
+        this.poolTime = poolTime;
     }
 
     @Override
@@ -68,7 +68,7 @@ final class GetShardIterator implements Operation {
     }
 
     private ShardIterator iterator(StreamLookup.Found found, StreamShard shard, Position after) {
-        return new ShardIterator(found.arn(), found.table().number(), shard.group(), after, epochMillis.getAsLong());
+        return new ShardIterator(found.arn(), found.table().number(), shard.group(), after, poolTime.timestampMillis());
     }
 
     private static ResponseBody respond(ShardIterator iterator) {
@@ -111,7 +111,7 @@ final class GetShardIterator implements Operation {
             throw ApiError.invalidParameter("Timestamp is required for the iterator type AT_TIMESTAMP");
         }
         long millis = Math.round(seconds * 1_000);
-        if (millis > epochMillis.getAsLong()) {
+        if (millis > poolTime.timestampMillis()) {
             throw ApiError.invalidParameter("Timestamp must not be in the future");
         }
         // Members of earlier releases cannot read an iterator with an unfinished search.

@@ -3,11 +3,11 @@ package dev.tepui.storage.api.stream;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 
 /** The operations of DynamoDB Streams. */
 public final class StreamOperations {
@@ -33,16 +33,15 @@ public final class StreamOperations {
      * The operations by name. They are thread-safe.
      *
      * @param region the region in stream ARNs
-     * @param epochMillis the clock
      * @param retention how long records are kept
      */
     public static Map<String, Operation> of(
-            Tables tables, Groups groups, String region, LongSupplier epochMillis, StreamRetention retention) {
+            Tables tables, Groups groups, String region, PoolTime poolTime, StreamRetention retention) {
         StreamLookup streams = new StreamLookup(tables, groups, region, retention);
         return new TreeMap<>(Map.of(
                 "DescribeStream", new DescribeStream(streams),
-                "GetRecords", new GetRecords(streams, epochMillis),
-                "GetShardIterator", new GetShardIterator(streams, epochMillis),
+                "GetRecords", new GetRecords(streams, poolTime),
+                "GetShardIterator", new GetShardIterator(streams, poolTime),
                 "ListStreams", new ListStreams(streams)));
     }
 }

@@ -155,7 +155,7 @@ final class ArchiveBacklogLimiter implements ArchiveTask {
                 archived.archive(),
                 most.bytes());
         if (archived.isContinuous()) {
-            long now = parts.catalogue().millis().get().orElse(0);
+            long now = parts.catalogue().poolTime().millis().orElse(0);
             write(new Command.RestartBackups(archived.table().number(), now));
         } else {
             catalogue.backups().values().stream()

@@ -9,9 +9,9 @@ import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.TakeoverUpdater;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -38,10 +38,9 @@ public record ArchiveContext(
      *
      * @param current this node's copy, which may be slightly stale
      * @param latest a copy with every change acknowledged before the call
-     * @param millis the pool's time in epoch milliseconds; empty while it is unknown
      */
     public record CatalogueAccess(
-            Supplier<Catalogue> current, Supplier<CompletionStage<Catalogue>> latest, Supplier<OptionalLong> millis) {}
+            Supplier<Catalogue> current, Supplier<CompletionStage<Catalogue>> latest, PoolTime poolTime) {}
 
     /**
      * Controls how often changes and full copies are written.

@@ -45,7 +45,7 @@ final class ArchiveRetention {
     /** Deletes the expired files. Blocks. */
     void run(ArchivedTable archived) {
 
-        OptionalLong now = parts.catalogue().millis().get();
+        OptionalLong now = parts.catalogue().poolTime().millis();
         // A reference to a recovery point can never move to an older one later.
         Catalogue catalogue = parts.latest();
         Table table = catalogue.get(archived.table().name());

@@ -49,8 +49,9 @@ public final class Archiver {
     /** Usually there is nothing to do, so this check must be cheap regardless of the number of tables. */
     private void poll() {
         Catalogue now = parts.catalogue().current().get();
-        long awaited =
-                urgency.isActive() ? parts.catalogue().millis().get().orElse(0) / SECOND_MILLIS * SECOND_MILLIS : 0;
+        long awaited = urgency.isActive()
+                ? parts.catalogue().poolTime().millis().orElse(0) / SECOND_MILLIS * SECOND_MILLIS
+                : 0;
         if (now != catalogue || awaited != awaitedMillis) {
             List<ArchivedTable> wanted = ArchivedTable.of(now).stream()
                     .map(table -> table.awaiting(awaited))

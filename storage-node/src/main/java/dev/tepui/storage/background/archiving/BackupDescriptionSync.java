@@ -77,7 +77,7 @@ final class BackupDescriptionSync implements ArchiveTask {
     }
 
     private List<Backup> expired(SortedMap<String, Backup> backups) {
-        long now = parts.catalogue().millis().get().orElse(0);
+        long now = parts.catalogue().poolTime().millis().orElse(0);
         return backups.values().stream()
                 .filter(backup -> backup.hasExpired(now))
                 .toList();

@@ -43,7 +43,7 @@ final class ForgottenBackups {
         PoolState state = files.intactState();
         if (state != null) {
             Catalogue catalogue = parts.latest();
-            long nowMillis = parts.catalogue().millis().get().orElse(state.writtenAtMillis());
+            long nowMillis = parts.catalogue().poolTime().millis().orElse(state.writtenAtMillis());
             state.tables().stream()
                     .filter(archived -> isForgotten(archived.table(), catalogue))
                     .forEach(archived -> keep(parts, archived.toBackup(files.store(), nowMillis)));

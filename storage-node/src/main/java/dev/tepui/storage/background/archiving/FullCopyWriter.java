@@ -78,7 +78,7 @@ final class FullCopyWriter {
 
     /** Uses the pool's time, because a group without a recent time mark would date the copy too early. */
     private long thisSecond() {
-        long now = parts.catalogue().millis().get().orElse(0);
+        long now = parts.catalogue().poolTime().millis().orElse(0);
         return now - now % SECOND_MILLIS;
     }
 }

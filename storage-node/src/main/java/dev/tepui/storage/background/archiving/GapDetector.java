@@ -64,7 +64,7 @@ final class GapDetector {
         Table table = archived.table();
         GroupLayout layout = parts.groups().layout();
         ArchiveProgress own = group.progress(table.number(), archived.archive());
-        OptionalLong now = parts.catalogue().millis().get();
+        OptionalLong now = parts.catalogue().poolTime().millis();
         if (own == null || own.firstMillis() == 0 || now.isEmpty()) {
             return null;
         }

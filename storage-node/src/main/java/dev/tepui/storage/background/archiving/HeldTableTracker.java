@@ -71,7 +71,7 @@ final class HeldTableTracker {
 
     /** An unreachable region serves nothing. The pool's status already reports why it is unreachable. */
     private CompletionStage<List<String>> served(String region) {
-        long now = parts.catalogue().millis().get().orElse(0);
+        long now = parts.catalogue().poolTime().millis().orElse(0);
         return link.exchangeHandshake(region, new RegionHandshake(link.here(), now, List.of()))
                 .handle((handshake, unreachable) -> handshake == null
                         ? List.of()

@@ -68,7 +68,7 @@ final class LostPoolTakeover implements ArchiveTask {
     public void run() {
         Takeover takeover = Takeover.of(parts.catalogue().current().get());
         long pauseMillis = takeover.isTakenOver() ? SCAN_MILLIS : SCAN_WHILE_WAITING_MILLIS;
-        long nowMillis = parts.catalogue().millis().get().orElse(0);
+        long nowMillis = parts.catalogue().poolTime().millis().orElse(0);
         if (nowMillis == 0 || parts.scheduler().nowMillis() - pauseMillis < scannedAtMillis) {
             return;
         }

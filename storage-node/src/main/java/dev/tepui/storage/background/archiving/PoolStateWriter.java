@@ -70,7 +70,7 @@ final class PoolStateWriter implements ArchiveTask {
 
     @Override
     public void run() {
-        long now = parts.catalogue().millis().get().orElse(0);
+        long now = parts.catalogue().poolTime().millis().orElse(0);
         long began = parts.scheduler().nowMillis();
         Catalogue catalogue = parts.catalogue().current().get();
         if (now == 0 || verified != null && !isDue(catalogue, began - verified.atMillis())) {
@@ -120,7 +120,7 @@ final class PoolStateWriter implements ArchiveTask {
     /** Null unless this member leads the catalogue and has written a state, and a table has point-in-time recovery. */
     VerifiedRpo rpo() {
         Verified last = verified;
-        OptionalLong now = parts.catalogue().millis().get();
+        OptionalLong now = parts.catalogue().poolTime().millis();
         if (last == null || now.isEmpty() || !parts.leads().test(Replica.CATALOGUE)) {
             return null;
         }

@@ -32,7 +32,6 @@ final class ResolvedTimestampTracker {
     /**
      * A resolved timestamp.
      *
-     * @param millis epoch milliseconds, a whole second
      * @param through all of the group's changes before that time are at or before this position
      */
     record ResolvedTimestamp(long millis, Position through) {}

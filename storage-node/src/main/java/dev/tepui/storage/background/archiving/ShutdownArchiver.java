@@ -103,7 +103,7 @@ public final class ShutdownArchiver {
      * fails. Call it once, when the member's API is closed.
      */
     public CompletionStage<Outcome> awaitArchived() {
-        OptionalLong poolMillis = parts.catalogue().millis().get();
+        OptionalLong poolMillis = parts.catalogue().poolTime().millis();
         long required = Math.ceilDiv(poolMillis.orElse(0) + CLOCK_MARGIN_MILLIS, SECOND_MILLIS) * SECOND_MILLIS;
         own = new ShutdownReport(ShutdownReport.Phase.DRAINED, required);
         if (!isNeeded()) {

@@ -26,6 +26,7 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.pool.admission.Costs;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.json.RequestReader;
@@ -40,7 +41,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -58,7 +58,7 @@ record ExportJob(
         Supplier<Catalogue> catalogue,
         Function<Job, ArchiveEnds.End> ends,
         Supplier<Shape> request,
-        LongSupplier epochMillis)
+        PoolTime poolTime)
         implements JobWork {
     /** The cost of decoding and formatting an item. Its bytes are also decompressed and compressed again. */
     private static final int ITEM_MICROS = 10;
@@ -193,7 +193,7 @@ record ExportJob(
         ExportFolder folder = wanted.folder(job.id());
         putManifest(bucket, folder.files(), readFileLists(job));
         ExportRequest.Times times = new ExportRequest.Times(
-                job.beganAtMillis(), epochMillis.getAsLong(), export.fromMillis(), export.toMillis());
+                job.beganAtMillis(), poolTime.timestampMillis(), export.fromMillis(), export.toMillis());
         ExportRequest.ExportResult written = new ExportRequest.ExportResult(
                 export.tableArn(),
                 export.archive().table(),

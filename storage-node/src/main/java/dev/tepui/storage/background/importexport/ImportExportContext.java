@@ -50,7 +50,7 @@ public record ImportExportContext(
                         pool.tables()::current,
                         new ArchiveEnds(pool.groups(), pool.tables()::current, pool.clock()::timestampMillis)::of,
                         () -> model.get().input("ExportTableToPointInTime"),
-                        pool.clock()::timestampMillis),
+                        pool.clock()),
                 Job.Import.class,
                 new ImportJob(new ImportJob.Parts(
                         pool.groups(),

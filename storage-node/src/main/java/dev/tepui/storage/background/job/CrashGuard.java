@@ -96,7 +96,7 @@ public final class CrashGuard {
     private CompletionStage<Reply> failIfLooping(Reply reply) {
         if (reply instanceof Reply.JobIs(Job job) && RetryPolicy.crashLoop(job) != null) {
             Command fail = new Command.FinishJob(
-                    job.id(), RetryPolicy.crashLoop(job), parts.nowMillis().getAsLong());
+                    job.id(), RetryPolicy.crashLoop(job), parts.poolTime().timestampMillis());
             return parts.groups().write(Replica.CATALOGUE, fail);
         }
         return CompletableFuture.completedFuture(reply);

@@ -9,6 +9,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.TaskFailureLog;
 import dev.tepui.storage.task.Worker;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -38,13 +38,12 @@ public final class JobScheduler implements Worker {
      * The scheduler's dependencies.
      *
      * @param leads whether this node leads a group
-     * @param nowMillis the time in epoch milliseconds
      */
     public record Parts(
             Groups groups,
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
-            LongSupplier nowMillis,
+            PoolTime poolTime,
             BackgroundRunner runner) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(JobScheduler.class);
@@ -256,8 +255,7 @@ public final class JobScheduler implements Worker {
             if (task.part() == Task.END) {
                 Job.Failure failure = work.finish(job);
                 LOG.info("job finished job={} failure={}", job.id(), failure == null ? "none" : failure.code());
-                return new Command.FinishJob(
-                        job.id(), failure, parts.nowMillis().getAsLong());
+                return new Command.FinishJob(job.id(), failure, parts.poolTime().timestampMillis());
             }
             return new Command.FinishPart(job.id(), task.part(), work.run(job, task.part()));
         } catch (JobFailedException failure) {
@@ -306,7 +304,7 @@ public final class JobScheduler implements Worker {
                 failure.getMessage(),
                 failure.getCause());
         return new Command.FinishJob(
-                job.id(), failure.failure(), parts.nowMillis().getAsLong());
+                job.id(), failure.failure(), parts.poolTime().timestampMillis());
     }
 
     private void backOff(Job job, Task task, RuntimeException failure) {
@@ -358,7 +356,7 @@ public final class JobScheduler implements Worker {
     private CompletionStage<Void> deleteExpiredJobs(Catalogue catalogue) {
         List<String> old = catalogue.jobs().values().stream()
                 .filter(job ->
-                        JobRetention.isExpired(job, catalogue, parts.nowMillis().getAsLong()))
+                        JobRetention.isExpired(job, catalogue, parts.poolTime().timestampMillis()))
                 .map(Job::id)
                 .toList();
         return old.isEmpty()

@@ -10,12 +10,12 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -38,11 +38,10 @@ public final class ChangeLogTrimmer implements Worker {
     /**
      * The retention settings.
      *
-     * @param epochMillis the pool's time; 0 while it is unknown
      * @param retentionMillis the maximum age of a change
      * @param periodMillis the interval between checks for old changes
      */
-    public record Retention(LongSupplier epochMillis, long retentionMillis, long periodMillis) {}
+    public record Retention(PoolTime poolTime, long retentionMillis, long periodMillis) {}
 
     private final Parts parts;
     private final Retention retention;
@@ -114,7 +113,7 @@ public final class ChangeLogTrimmer implements Worker {
      * is none.
      */
     private CompletionStage<Position> lastExpiredPosition(Table table, int group, Position after, Position soFar) {
-        long oldest = retention.epochMillis().getAsLong() - retention.retentionMillis();
+        long oldest = retention.poolTime().millisOrZero() - retention.retentionMillis();
         return parts.groups()
                 .read(group, new Read.GetChanges(table.number(), after, PAGE_CHANGES, PAGE_BYTES), true)
                 .thenCompose(reply -> {

@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.task.Worker;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,7 +69,6 @@ public final class ExpirySweeper implements Worker {
      * The sweeper's dependencies.
      *
      * @param leads whether this node leads a group
-     * @param poolMillis the pool's time in epoch milliseconds; empty while it is unknown
      * @param collectionMaxBytes the maximum size of an item collection
      * @param deleted is notified, on any thread, of the number of items deleted from a table
      */
@@ -76,7 +76,7 @@ public final class ExpirySweeper implements Worker {
             Groups groups,
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
-            Supplier<OptionalLong> poolMillis,
+            PoolTime poolTime,
             BackgroundRunner runner,
             long collectionMaxBytes,
             ObjIntConsumer<String> deleted) {}
@@ -137,7 +137,7 @@ public final class ExpirySweeper implements Worker {
     /** Does not wait for the groups, so that one without quorum does not block the others. */
     private void round() {
         Catalogue catalogue = parts.catalogue().get();
-        OptionalLong now = parts.poolMillis().get();
+        OptionalLong now = parts.poolTime().millis();
         List<Table> tables = new ArrayList<>(expiring.get().stream()
                 .filter(table -> table.status() != Table.Status.DELETING)
                 .filter(table -> !table.isWriteProtected())

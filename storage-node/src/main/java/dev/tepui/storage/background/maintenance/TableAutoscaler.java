@@ -16,6 +16,7 @@ import dev.tepui.storage.pool.capacity.Consumption;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
@@ -27,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +48,6 @@ public final class TableAutoscaler implements Worker {
      *
      * @param consumption the consumed capacity, known to this node while it leads
      * @param leads whether this node leads the catalogue
-     * @param epochMillis the current time
      * @param ids generates activity IDs
      */
     public record Parts(
@@ -56,7 +55,7 @@ public final class TableAutoscaler implements Worker {
             ScalableTargets targets,
             Consumption consumption,
             BooleanSupplier leads,
-            LongSupplier epochMillis,
+            PoolTime poolTime,
             Supplier<UUID> ids,
             Scheduler scheduler) {}
 
@@ -106,7 +105,7 @@ public final class TableAutoscaler implements Worker {
             provisioned.clear();
             return CompletableFuture.completedFuture(null);
         }
-        long now = parts.epochMillis().getAsLong();
+        long now = parts.poolTime().timestampMillis();
         Catalogue catalogue = parts.tables().current();
         due.values()
                 .removeIf(known -> catalogue.scaling().get(known.target().of().text()) != known.target());
@@ -200,7 +199,7 @@ public final class TableAutoscaler implements Worker {
         return new Activity(
                 parts.ids().get().toString(),
                 now,
-                parts.epochMillis().getAsLong(),
+                parts.poolTime().timestampMillis(),
                 step.scaling().cause(),
                 "Setting " + what,
                 rejectionOrNull == null,

@@ -7,11 +7,11 @@ import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -32,13 +32,12 @@ public final class TimeMarker implements Worker {
      * The marker's dependencies.
      *
      * @param leads whether this node leads a group
-     * @param poolMillis the pool's time in epoch milliseconds; empty while it is unknown
      */
     public record Parts(
             Groups groups,
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
-            Supplier<OptionalLong> poolMillis,
+            PoolTime poolTime,
             PoolVersion poolVersion,
             Scheduler scheduler) {}
 
@@ -72,7 +71,7 @@ public final class TimeMarker implements Worker {
     }
 
     private void round() {
-        lastRunMillis = parts.poolMillis().get().orElse(0);
+        lastRunMillis = parts.poolTime().millis().orElse(0);
         if (lastRunMillis > 0 && refreshAndCheckEnabled()) {
             markAll(lastRunMillis - lastRunMillis % SECOND_MILLIS);
         }

@@ -26,7 +26,7 @@ record ItemRepair(Transfer transfer, Workers workers) {
                 repaired.addAll(workers.retry(() -> repairChunk(chunk)));
             }
             if (repaired.stream().anyMatch(watch::isUnchanged)) {
-                transfer.stream().awaitApplied(transfer.epochMillis().getAsLong());
+                transfer.stream().awaitApplied(transfer.poolTime().timestampMillis());
             }
             return repaired.stream().filter(watch::isUnchanged).count();
         }

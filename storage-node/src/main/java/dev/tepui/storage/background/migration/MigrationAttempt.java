@@ -82,7 +82,7 @@ final class MigrationAttempt implements AutoCloseable {
                 stream,
                 keys,
                 context.permits(),
-                context.epochMillis());
+                context.poolTime());
     }
 
     /** Returns what the status shows. Thread-safe. */

@@ -7,13 +7,12 @@ import dev.tepui.storage.background.runner.LoadWindow;
 import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
  * What the runners of a node share.
  *
- * @param epochMillis the pool's clock
  * @param sources creates a client, which the caller closes
  * @param exports reads the manifests of an export; blocks
  * @param copyWindow paces the writes of all copies and repairs
@@ -22,12 +21,12 @@ record MigrationContext(
         Groups groups,
         Tables tables,
         BackgroundRunner runner,
-        LongSupplier epochMillis,
+        PoolTime poolTime,
         Function<MigrationSpec.Source, SourceTable> sources,
         Function<MigrationSpec.Export, SourceExport> exports,
         PagePermits permits,
         LoadWindow copyWindow) {
     long nowMillis() {
-        return epochMillis.getAsLong();
+        return poolTime.timestampMillis();
     }
 }

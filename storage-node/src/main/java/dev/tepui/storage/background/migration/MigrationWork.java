@@ -17,6 +17,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.migration.Migrations;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.task.Worker;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.List;
@@ -26,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -69,7 +69,7 @@ public final class MigrationWork implements Worker {
     private boolean closed;
 
     public MigrationWork(PoolMember pool, BackgroundRunner runner, Parts parts) {
-        LongSupplier clock = pool.clock()::timestampMillis;
+        PoolTime clock = pool.clock();
         this.context = new MigrationContext(
                 pool.groups(),
                 pool.tables(),

@@ -32,7 +32,7 @@ final class RollbackRun {
         this.transfer = transfer;
         consumersVersion = table.consumers().version();
         quietUntilMillis =
-                transfer.epochMillis().getAsLong() + table.migration().spec().quietMillis();
+                transfer.poolTime().timestampMillis() + table.migration().spec().quietMillis();
     }
 
     /** Whether the table has stayed closed since the run began. */

@@ -4,17 +4,16 @@ import dev.tepui.storage.background.migration.source.SourceChange;
 import dev.tepui.storage.model.expression.Comparison;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 
 /**
  * What a copy and a verification work with.
  *
  * @param sourceCheck throws if the source has been replaced by another table
- * @param epochMillis the pool's clock
  */
 record Transfer(
         SourceReader source,
@@ -23,7 +22,7 @@ record Transfer(
         StreamApplier stream,
         ItemKeys keys,
         PagePermits permits,
-        LongSupplier epochMillis) {
+        PoolTime poolTime) {
     /** Returns the last change of each item, unless the target's item equals its image. Blocks. */
     List<SourceChange> differingFromTarget(List<SourceChange> changes) throws InterruptedException {
         Map<Bytes, SourceChange> last = new LinkedHashMap<>();

@@ -71,7 +71,7 @@ final class VerificationRun {
     }
 
     private void verify() throws InterruptedException {
-        transfer.stream().awaitApplied(transfer.epochMillis().getAsLong() - LAG_MAX_MILLIS);
+        transfer.stream().awaitApplied(transfer.poolTime().timestampMillis() - LAG_MAX_MILLIS);
         List<Thread> scans = IntStream.range(0, sourceSegments)
                 .mapToObj(segment -> workers.start(() -> pass(segment, at -> compareSource(segment, at))))
                 .toList();
@@ -94,7 +94,7 @@ final class VerificationRun {
         for (Segment at = segment(segment); !at.done(); at = segment(segment)) {
             List<Suspect> suspects = new ArrayList<>();
             List<long[]> digests = new ArrayList<>();
-            long endMillis = transfer.epochMillis().getAsLong() + SUSPECTS_MAX_MILLIS;
+            long endMillis = transfer.poolTime().timestampMillis() + SUSPECTS_MAX_MILLIS;
             do {
                 Segment before = at;
                 Compared page = workers.retry(() -> pages.after(before));
@@ -104,7 +104,7 @@ final class VerificationRun {
             } while (!at.done()
                     && !suspects.isEmpty()
                     && bytes(suspects) < SUSPECTS_MAX_BYTES
-                    && transfer.epochMillis().getAsLong() < endMillis);
+                    && transfer.poolTime().timestampMillis() < endMillis);
             commit(segment, at, digests, new ItemRepair(transfer, workers).repair(suspects));
         }
     }

@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.task.Stages;
 import java.util.HashMap;
@@ -28,7 +29,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,6 @@ public final class AntiEntropyScheduler implements AutoCloseable {
      * The scheduler's dependencies.
      *
      * @param leads whether this node leads the catalogue
-     * @param poolMillis the pool's time in epoch milliseconds; empty while it is unknown
      * @param periodMillis the interval between runs for each table
      * @param peerVersions the pool version that a region has announced; empty until it has responded
      */
@@ -59,7 +58,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
             Tables tables,
             BooleanSupplier leads,
             RegionLink link,
-            Supplier<OptionalLong> poolMillis,
+            PoolTime poolTime,
             RegionObserver observer,
             BackgroundRunner runner,
             long periodMillis,
@@ -101,7 +100,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
         for (String name : parts.tables().current().tables().keySet()) {
             // Read the table again, because the previous table's run may have taken hours.
             Table table = parts.tables().current().get(name);
-            OptionalLong now = parts.poolMillis().get();
+            OptionalLong now = parts.poolTime().millis();
             if (!parts.leads().getAsBoolean()) {
                 next.clear();
             } else if (table != null && now.isPresent()) {
@@ -198,7 +197,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
 
         @Override
         public long nowMillis() {
-            return parts.poolMillis().get().orElseGet(parts.runner().machine()::epochMillis);
+            return parts.poolTime().millis().orElseGet(parts.runner().machine()::epochMillis);
         }
     }
 }

@@ -15,11 +15,11 @@ import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.task.Batches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -32,13 +32,8 @@ import java.util.stream.Stream;
  * with an IllegalArgumentException, whose message the other region shows to users.
  */
 public final class InboundItemRouter {
-    /**
-     * The router's dependencies.
-     *
-     * @param poolMillis this pool's time in epoch milliseconds; empty while it is unknown
-     */
-    public record Parts(
-            Groups groups, Supplier<Catalogue> catalogue, Supplier<OptionalLong> poolMillis, RegionObserver observer) {}
+    /** The router's dependencies. */
+    public record Parts(Groups groups, Supplier<Catalogue> catalogue, PoolTime poolTime, RegionObserver observer) {}
 
     /** A tiny version can replace a large item, which the group copies into a change record. */
     private static final int ENTRY_ITEMS_MAX = 50;
@@ -81,7 +76,7 @@ public final class InboundItemRouter {
     /** Validates everything first, because a command that a group cannot decode would stop the group. */
     private List<ArrivedItem> validateAndLocate(String sender, Table table, List<RegionalItem> versions) {
         KeyCodec codec = KeyCodec.of(table);
-        long latest = parts.poolMillis().get().orElse(Long.MAX_VALUE - RegionConsumer.AHEAD_MAX_MILLIS)
+        long latest = parts.poolTime().millis().orElse(Long.MAX_VALUE - RegionConsumer.AHEAD_MAX_MILLIS)
                 + RegionConsumer.AHEAD_MAX_MILLIS;
         boolean recordsOrigin = parts.catalogue().get().supports(PoolFeature.LOCAL_SINKS);
         List<ArrivedItem> items = new ArrayList<>(versions.size());

@@ -12,11 +12,11 @@ import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,14 +34,13 @@ final class RegionBacklogLimiter {
      * The limiter's dependencies.
      *
      * @param leads whether this node leads the catalogue
-     * @param epochMillis the pool's time
      * @param awayMillis the maximum age of a pending change
      */
     record Parts(
             Groups groups,
             Tables tables,
             BooleanSupplier leads,
-            LongSupplier epochMillis,
+            PoolTime poolTime,
             Scheduler scheduler,
             long awayMillis) {}
 
@@ -107,7 +106,7 @@ final class RegionBacklogLimiter {
     }
 
     private boolean isTooOld(Change change) {
-        return parts.epochMillis().getAsLong() - change.atMillis() > parts.awayMillis();
+        return parts.poolTime().millisOrZero() - change.atMillis() > parts.awayMillis();
     }
 
     private CompletionStage<Void> resend(int group, Table table, TableReplica replica, Position passed) {

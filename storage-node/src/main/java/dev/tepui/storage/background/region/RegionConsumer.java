@@ -199,7 +199,7 @@ final class RegionConsumer implements ChangeConsumer {
 
     /** Returns the latest version timestamp that may be sent. Later ones would keep winning there for too long. */
     private long latestMillis(RegionContact contact) {
-        OptionalLong now = parts.poolMillis().get();
+        OptionalLong now = parts.poolTime().millis();
         return now.isEmpty() || contact.clockAheadMillis() == null
                 ? Long.MAX_VALUE
                 : now.getAsLong() + contact.clockAheadMillis() + AHEAD_MAX_MILLIS;
@@ -208,7 +208,7 @@ final class RegionConsumer implements ChangeConsumer {
     /** Returns the position up to which all changes have arrived. */
     private Position reached(ChangeBatch batch, SendResult arrived) {
         Position reached = null;
-        OptionalLong now = parts.poolMillis().get();
+        OptionalLong now = parts.poolTime().millis();
         for (Change change : batch.changes()) {
             if (change.concernsOtherRegions()) {
                 if (!arrived.places().contains(place(change))) {

@@ -3,14 +3,13 @@ package dev.tepui.storage.background.region;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.region.AsyncSemaphore;
 import dev.tepui.storage.pool.region.RegionLink;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Creates the change consumers that replicate a global table to its other regions. */
@@ -27,14 +26,13 @@ public final class RegionConsumers {
     /**
      * The consumers' dependencies.
      *
-     * @param poolMillis this pool's time in epoch milliseconds; empty while it is unknown
      * @param executor runs the long-running work
      * @param random adds jitter to retries; must be thread-safe
      */
     public record Parts(
             Groups groups,
             RegionLink link,
-            Supplier<OptionalLong> poolMillis,
+            PoolTime poolTime,
             Executor executor,
             RandomGenerator random,
             RegionObserver observer) {}

@@ -18,6 +18,7 @@ import dev.tepui.storage.pool.catalogue.ReplicationProgress;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionLink;
 import java.util.HashMap;
@@ -31,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -54,7 +54,6 @@ public final class RegionPeerPoller {
      *
      * @param here this region
      * @param leads whether this node leads the catalogue
-     * @param epochMillis the pool's time
      * @param settings applies settings that were changed in other regions
      */
     public record Parts(
@@ -63,7 +62,7 @@ public final class RegionPeerPoller {
             Groups groups,
             Tables tables,
             BooleanSupplier leads,
-            LongSupplier epochMillis,
+            PoolTime poolTime,
             Scheduler scheduler,
             SharedSettingsSync settings) {}
 
@@ -195,7 +194,7 @@ public final class RegionPeerPoller {
     }
 
     private long now() {
-        return parts.epochMillis().getAsLong();
+        return parts.poolTime().timestampMillis();
     }
 
     /** Does not wait for the response, so a slow or unreachable region blocks nothing. */

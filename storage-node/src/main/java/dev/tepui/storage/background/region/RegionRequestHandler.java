@@ -15,6 +15,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
 import dev.tepui.storage.pool.region.RegionHost;
@@ -27,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -43,7 +43,6 @@ public final class RegionRequestHandler implements RegionHost {
      *
      * @param here this region
      * @param definitions parses table definitions from other regions
-     * @param epochMillis the pool's time
      * @param last ensures that other regions have a table's changes before it is deleted
      */
     public record Parts(
@@ -51,7 +50,7 @@ public final class RegionRequestHandler implements RegionHost {
             Tables tables,
             Provisioning provisioning,
             Supplier<TableDefinitionJson> definitions,
-            LongSupplier epochMillis,
+            PoolTime poolTime,
             AntiEntropyResponder comparisons,
             FinalReplicationStep last) {}
 
@@ -71,7 +70,7 @@ public final class RegionRequestHandler implements RegionHost {
                                 handshake.tables().stream()
                                         .map(SharedTable::name)
                                         .collect(Collectors.toSet()),
-                                parts.epochMillis().getAsLong()));
+                                parts.poolTime().timestampMillis()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.region.RegionHost;
 import dev.tepui.storage.pool.region.RegionLink;
@@ -15,7 +16,6 @@ import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -56,14 +56,14 @@ public final class RegionWork implements Worker {
      * @param executor runs the long-running work
      */
     public RegionWork(PoolMember pool, BackgroundRunner runner, Executor executor, Dependencies outside) {
-        LongSupplier epochMillis = pool.clock()::timestampMillis;
+        PoolTime poolTime = pool.clock();
         peerPoller = new RegionPeerPoller(new RegionPeerPoller.Parts(
                 outside.here(),
                 outside.link(),
                 pool.groups(),
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
-                epochMillis,
+                poolTime,
                 runner,
                 new SharedSettingsSync(new SharedSettingsSync.Parts(
                         outside.definitions(), pool.tables()::current, outside.provisioning(), runner))));
@@ -72,16 +72,19 @@ public final class RegionWork implements Worker {
                 pool.tables(),
                 outside.provisioning(),
                 outside.definitions(),
-                epochMillis,
+                poolTime,
                 new AntiEntropyResponder(pool.groups(), pool.tables()::current, executor),
                 new FinalReplicationStep(
-                        pool.groups(), region -> outside.link().contact(region).reachable(), epochMillis, runner)));
+                        pool.groups(),
+                        region -> outside.link().contact(region).reachable(),
+                        poolTime::timestampMillis,
+                        runner)));
         comparisons = new AntiEntropyScheduler(new AntiEntropyScheduler.Parts(
                 pool.groups(),
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
                 outside.link(),
-                pool.clock()::millis,
+                pool.clock(),
                 outside.observer(),
                 runner,
                 outside.compareMillis(),
@@ -90,18 +93,18 @@ public final class RegionWork implements Worker {
                 pool.groups(),
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
-                pool.clock()::millisOrZero,
+                pool.clock(),
                 runner,
                 outside.awayMillis()));
         sending = new RegionConsumers(new RegionConsumers.Parts(
                 pool.groups(),
                 outside.link(),
-                pool.clock()::millis,
+                pool.clock(),
                 executor,
                 runner.machine().random(),
                 outside.observer()));
-        arriving = new InboundItemRouter(new InboundItemRouter.Parts(
-                pool.groups(), pool.tables()::current, pool.clock()::millis, outside.observer()));
+        arriving = new InboundItemRouter(
+                new InboundItemRouter.Parts(pool.groups(), pool.tables()::current, pool.clock(), outside.observer()));
     }
 
     /** Returns the consumers that replicate a table's changes to other regions. */

@@ -2,14 +2,14 @@ package dev.tepui.storage.background.sink;
 
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /** Posts requests with the current content of a Secret, and classifies the results. Thread-safe and non-blocking. */
-record HttpSender(Poster poster, ExternalCredentials secrets, LongSupplier epochMillis) {
+record HttpSender(Poster poster, ExternalCredentials secrets, PoolTime poolTime) {
     /** Posts a request that any 2xx response accepts. The stage never fails. */
     CompletionStage<SendOutcome> send(Post post, String secretNameOrNull) {
         return send(post, secretNameOrNull, response -> new SendOutcome.Accepted(), HttpOutcomes::of);
@@ -37,7 +37,7 @@ record HttpSender(Poster poster, ExternalCredentials secrets, LongSupplier epoch
             if (failure != null) {
                 return onFailure.apply(failure);
             }
-            long now = epochMillis.getAsLong();
+            long now = poolTime.millisOrZero();
             SendOutcome outcome = secretNameOrNull == null
                     ? HttpOutcomes.of(response, now)
                     : HttpOutcomes.ofAuthenticated(response, now);

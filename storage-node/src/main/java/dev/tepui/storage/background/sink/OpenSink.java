@@ -41,7 +41,7 @@ final class OpenSink {
         StreamSink.Endpoint endpoint = sink.endpoint();
         records = new LambdaRecords(table, selection.viewType(), parts.region());
         filter = selection.filterPatterns().isEmpty() ? null : new FilterCriteria(selection.filterPatterns());
-        HttpSender http = new HttpSender(parts.poster(), parts.credentials(), parts.epochMillis());
+        HttpSender http = new HttpSender(parts.poster(), parts.credentials(), parts.poolTime());
         ChangeEvents events = new ChangeEvents(table, selection.viewType(), parts.region());
         destination = switch (endpoint.target()) {
             case SinkTarget.Http(String url, var format) ->
@@ -71,7 +71,7 @@ final class OpenSink {
     boolean isTooOld(Change change) {
         return change.cause() != Change.Cause.BACKFILL
                 && sink.retryPolicy()
-                        .isTooOld(change.atMillis(), parts.epochMillis().getAsLong());
+                        .isTooOld(change.atMillis(), parts.poolTime().millisOrZero());
     }
 
     /** Returns as many of the first changes as fit into one request, but at least one. */

@@ -6,10 +6,10 @@ import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,7 +25,6 @@ public final class SinkConsumers {
      *
      * @param credentials the credentials for HTTP receivers
      * @param region the region in the ARNs of events
-     * @param epochMillis the current time
      * @param random adds jitter to retries; must be thread-safe
      */
     public record Parts(
@@ -34,7 +33,7 @@ public final class SinkConsumers {
             Destination.Factory functions,
             Destination.Factory kafka,
             String region,
-            LongSupplier epochMillis,
+            PoolTime poolTime,
             RandomGenerator random,
             SinkObserver observer) {}
 

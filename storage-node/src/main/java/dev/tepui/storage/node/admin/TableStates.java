@@ -23,6 +23,7 @@ import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.region.ReplicaErrors;
 import dev.tepui.storage.task.Batches;
 import java.util.ArrayList;
@@ -54,7 +55,6 @@ public final class TableStates {
     /**
      * The dependencies.
      *
-     * @param poolMillis the time by the majority of the pool's clocks, in epoch milliseconds; empty while unknown
      * @param catalogue the catalogue as known to this node
      * @param obstacle the reason why no backup is possible now, or null
      * @param isVectorMemoryLow whether any member is low on vector memory, which pauses new vector indexes
@@ -62,7 +62,7 @@ public final class TableStates {
     public record Parts(
             Groups groups,
             String region,
-            Supplier<OptionalLong> poolMillis,
+            PoolTime poolTime,
             Supplier<Catalogue> catalogue,
             Supplier<String> obstacle,
             BooleanSupplier isVectorMemoryLow,
@@ -91,7 +91,7 @@ public final class TableStates {
     /** Why deleting a table would lose writes that another region lacks; null when it would not. */
     CompletionStage<String> obstacleToDeletion(Table table) {
         // While the time is unknown, every write that waits counts.
-        LongSupplier now = () -> parts.poolMillis().get().orElse(Long.MAX_VALUE - 1);
+        LongSupplier now = () -> parts.poolTime().millis().orElse(Long.MAX_VALUE - 1);
         return new FinalReplicationStep(groups, region -> true, now, parts.timer(), LAST_CHANGES_MILLIS)
                 .laggingRegion(table)
                 .thenApply(region -> region == null
@@ -103,7 +103,7 @@ public final class TableStates {
     CompletionStage<TableState> of(Table table, String rejectionOrNull) {
         String arn = ResourceArns.ofTable(parts.region(), table.name());
         Catalogue known = parts.catalogue().get();
-        OptionalLong now = parts.poolMillis().get();
+        OptionalLong now = parts.poolTime().millis();
         List<ScalableTarget> scaling = known.supports(PoolFeature.TABLE_AUTOSCALING) ? known.scalingOf(table) : null;
         TableStream stream = table.streams().latest();
         RestoreStates restores = new RestoreStates(known, table);
@@ -172,7 +172,7 @@ public final class TableStates {
 
     /** Returns 0 while the pool's time is unknown. */
     private long ageSeconds(Backlog backlog) {
-        return backlog.ageSeconds(parts.poolMillis().get().orElse(0));
+        return backlog.ageSeconds(parts.poolTime().millis().orElse(0));
     }
 
     private CompletionStage<IndexState> indexState(Table table, TableIndex index) {

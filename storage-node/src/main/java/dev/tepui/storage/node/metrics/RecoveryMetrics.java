@@ -9,6 +9,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.ContinuousBackups;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.placement.PoolTime;
 import io.prometheus.client.Collector;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ public final class RecoveryMetrics extends Collector {
             IntSupplier groups,
             IntPredicate leads,
             Replicas replicas,
-            LongSupplier epochMillis) {}
+            PoolTime poolTime) {}
 
     private final Sources sources;
 
@@ -59,7 +59,7 @@ public final class RecoveryMetrics extends Collector {
     @Override
     public List<MetricFamilySamples> collect() {
         Catalogue catalogue = sources.catalogue().get();
-        long now = sources.epochMillis().getAsLong();
+        long now = sources.poolTime().timestampMillis();
         try {
             return List.of(
                     family(

@@ -36,9 +36,7 @@ final class TableSettler {
         this.host = host;
         PoolMember pool = host.pool();
         removal = new TableRemovalStep(
-                pool.router(),
-                pool.tables()::current,
-                new FinalBackupStep(pool.router(), pool::poolId, pool.clock()::estimateMillis));
+                pool.router(), pool.tables()::current, new FinalBackupStep(pool.router(), pool::poolId, pool.clock()));
         steps = List.of(
                 removal,
                 new ConsumerPropagationStep(pool.router()),

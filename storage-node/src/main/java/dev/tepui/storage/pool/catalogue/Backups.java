@@ -9,10 +9,10 @@ import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -21,7 +21,6 @@ import java.util.function.Supplier;
  *
  * @param pool the pool ID
  * @param hasObjectStore whether an object store is configured
- * @param epochMillis the current time
  * @param random a random number that distinguishes IDs with the same timestamp
  */
 public record Backups(
@@ -29,7 +28,7 @@ public record Backups(
         Supplier<String> pool,
         boolean hasObjectStore,
         PoolVersion poolVersion,
-        LongSupplier epochMillis,
+        PoolTime poolTime,
         IntSupplier random) {
 
     /** Returns a human-readable reason why backup and restore are unavailable, or null if they are available. */
@@ -58,7 +57,7 @@ public record Backups(
             return CompletableFuture.completedFuture(
                     new Reply.Rejected(Reply.Rejected.Kind.BACKUPS_UNAVAILABLE, obstacle));
         }
-        long now = epochMillis.getAsLong();
+        long now = poolTime.agreedMillis();
         // IDs sort by time. A suffix of eight zeros is reserved for the pool's own backups.
         String id = String.format("%014d-%08x", now, Math.max(1, random.getAsInt() & Integer.MAX_VALUE));
         Archive archive = new Archive(pool.get(), table.id(), "backup-" + id, groups.layout());

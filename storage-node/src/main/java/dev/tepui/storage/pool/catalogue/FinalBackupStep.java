@@ -8,6 +8,7 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -28,7 +29,7 @@ public final class FinalBackupStep {
 
     private final Groups groups;
     private final Supplier<String> pool;
-    private final Supplier<OptionalLong> poolMillis;
+    private final PoolTime poolTime;
 
     /**
      * The chosen end time, by table number. The next catalogue leader chooses a later one, which is safe because
@@ -40,17 +41,16 @@ public final class FinalBackupStep {
      * Creates the step.
      *
      * @param pool the pool ID
-     * @param poolMillis the pool time in epoch milliseconds; empty while it is unknown
      */
-    public FinalBackupStep(Groups groups, Supplier<String> pool, Supplier<OptionalLong> poolMillis) {
+    public FinalBackupStep(Groups groups, Supplier<String> pool, PoolTime poolTime) {
         this.groups = groups;
         this.pool = pool;
-        this.poolMillis = poolMillis;
+        this.poolTime = poolTime;
     }
 
     /** Returns the pool time, or empty while it is unknown. */
     OptionalLong poolMillis() {
-        return poolMillis.get();
+        return poolTime.estimateMillis();
     }
 
     /**
@@ -58,7 +58,7 @@ public final class FinalBackupStep {
      * Idempotent.
      */
     CompletionStage<Boolean> keep(Table table, int poolVersion) {
-        OptionalLong now = poolMillis.get();
+        OptionalLong now = poolTime.estimateMillis();
         if (now.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * take a while after a long network partition.
  *
  * @param isReachable whether a region responds; the step does not wait for an unreachable one
- * @param epochMillis the pool time
+ * @param epochMillis the time of the last write that must arrive
  * @param timeoutMillis the maximum time to wait for the regions
  */
 public record FinalReplicationStep(

@@ -6,13 +6,13 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 
 /**
  * Completes the switch of a restore in place, while clients wait:
@@ -21,10 +21,8 @@ import java.util.function.LongSupplier;
  *   <li>every group seals the replaced generation, and finishes the transactions that it had prepared;
  *   <li>only then the catalogue opens the successor.
  * </ol>
- *
- * @param epochMillis the pool's time
  */
-public record GenerationSealStep(Groups groups, LongSupplier epochMillis, Scheduler scheduler) implements TableStep {
+public record GenerationSealStep(Groups groups, PoolTime poolTime, Scheduler scheduler) implements TableStep {
 
     /** A group that reports this many prepared transactions may have more. */
     private static final int PREPARED_MAX = 10_000;
@@ -50,7 +48,7 @@ public record GenerationSealStep(Groups groups, LongSupplier epochMillis, Schedu
                 })
                 .thenCompose(drained -> drained
                         ? all.report(new Command.AdvanceRestore(
-                                table.number(), Command.RestoreAction.OPEN, epochMillis.getAsLong()))
+                                table.number(), Command.RestoreAction.OPEN, poolTime.timestampMillis()))
                         : CompletableFuture.completedFuture(false));
     }
 

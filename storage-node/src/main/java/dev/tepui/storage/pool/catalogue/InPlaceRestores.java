@@ -108,7 +108,7 @@ record InPlaceRestores(
     }
 
     private long now() {
-        return identity.epochMillis().getAsLong();
+        return identity.poolTime().agreedMillis();
     }
 
     private static CompletionStage<Reply> rejected(Kind kind, String message) {

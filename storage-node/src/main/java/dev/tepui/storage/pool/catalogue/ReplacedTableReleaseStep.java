@@ -12,10 +12,10 @@ import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,14 +29,13 @@ import java.util.stream.Stream;
  *   <li>its streams have expired, or the table has been deleted.
  * </ul>
  *
- * @param epochMillis the pool's time
  * @param hasObjectStore false if the pool cannot keep a backup
  */
 public record ReplacedTableReleaseStep(
         Groups groups,
         Supplier<Catalogue> catalogue,
         FinalBackupStep lastMoments,
-        LongSupplier epochMillis,
+        PoolTime poolTime,
         boolean hasObjectStore)
         implements TableStep {
 
@@ -131,6 +130,6 @@ public record ReplacedTableReleaseStep(
 
     private CompletionStage<Boolean> advance(Table table, RestoreAction action) {
         return new AllGroups(groups)
-                .report(new Command.AdvanceRestore(table.number(), action, epochMillis.getAsLong()));
+                .report(new Command.AdvanceRestore(table.number(), action, poolTime.timestampMillis()));
     }
 }

@@ -22,6 +22,7 @@ import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.WarmThroughputFloor;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.util.List;
 import java.util.SortedMap;
@@ -78,11 +79,10 @@ public final class ReplicatedTables implements Tables {
      * The sources of the values that identify a table.
      *
      * @param ids generates the IDs of new tables
-     * @param epochMillis the current time
      * @param pool the pool ID
      * @param region the region in table ARNs
      */
-    public record Identity(Supplier<UUID> ids, LongSupplier epochMillis, Supplier<String> pool, String region) {}
+    public record Identity(Supplier<UUID> ids, PoolTime poolTime, Supplier<String> pool, String region) {}
 
     /**
      * Creates the view.
@@ -297,7 +297,7 @@ public final class ReplicatedTables implements Tables {
                 sinks,
                 resource,
                 id,
-                identity.epochMillis().getAsLong(),
+                identity.poolTime().agreedMillis(),
                 UpgradeGate.readable(migration, present, current().poolVersion()));
     }
 
@@ -335,7 +335,7 @@ public final class ReplicatedTables implements Tables {
                 : WarmThroughputFloor.keep(present.definition(), change);
         return writeUnless(
                 lackOfRoom(present, change),
-                new Command.ChangeTable(name, wanted, identity.epochMillis().getAsLong()));
+                new Command.ChangeTable(name, wanted, identity.poolTime().agreedMillis()));
     }
 
     private CompletionStage<Reply> writeUnless(CompletionStage<Reply.Rejected> rejection, CatalogueCommand command) {

@@ -62,7 +62,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
                         groups,
                         catalogue,
                         source.tableName(),
-                        identity.epochMillis().getAsLong())
+                        identity.poolTime().agreedMillis())
                 .thenCompose(history -> beginOfTable(history, source.atMillis(), catalogue, beginRestore));
     }
 
@@ -88,7 +88,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
      * time may be intact, so it is not delayed.
      */
     Reply.Rejected recentFailure(RestoreSource source, Job job, Catalogue catalogue) {
-        long since = identity.epochMillis().getAsLong() - PAUSE_MILLIS;
+        long since = identity.poolTime().agreedMillis() - PAUSE_MILLIS;
         return catalogue.jobs().values().stream()
                 .filter(other -> other.status() == Job.Status.FAILED
                         && other.endedAtMillis() > since
@@ -136,7 +136,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
 
     /** The operator retries a conflict, so a time that has passed takes effect as soon as it is archived. */
     private CompletionStage<Reply> rejectTime(RecoveryHistory history, long millis) {
-        if (!history.isTooRecent(millis) || millis > identity.epochMillis().getAsLong() + SECOND_MILLIS) {
+        if (!history.isTooRecent(millis) || millis > identity.poolTime().agreedMillis() + SECOND_MILLIS) {
             return rejected(Kind.INVALID_RESTORE_TIME, history.describeMissing(millis));
         }
         return rejected(
@@ -208,7 +208,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
                 work.archive().groups(),
                 Collections.emptySortedSet(),
                 Job.Status.RUNNING,
-                identity.epochMillis().getAsLong(),
+                identity.poolTime().agreedMillis(),
                 0,
                 Job.Counts.NONE,
                 null);

@@ -65,6 +65,6 @@ public record RestoreSwitchStep(Groups groups, Supplier<Catalogue> catalogue, Ge
 
     private CompletionStage<Boolean> advance(AllGroups all, Table table, RestoreAction action) {
         return all.report(new Command.AdvanceRestore(
-                table.number(), action, sealing.epochMillis().getAsLong()));
+                table.number(), action, sealing.poolTime().timestampMillis()));
     }
 }

@@ -7,10 +7,10 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableStream;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 
 /**
  * Removes a table's disabled streams once all their records are past the retention period:
@@ -20,17 +20,16 @@ import java.util.function.LongSupplier;
  *   <li>Only then does the catalogue remove the streams.
  * </ol>
  *
- * @param epochMillis the pool time; 0 while it is unknown
  * @param retentionMillis how long stream records can be read
  */
-public record StreamExpiryStep(Groups groups, LongSupplier epochMillis, long retentionMillis) implements TableStep {
+public record StreamExpiryStep(Groups groups, PoolTime poolTime, long retentionMillis) implements TableStep {
     @Override
     public boolean isNeeded(Table table) {
         return table.status() != Table.Status.DELETING && !expiredStreams(table).isEmpty();
     }
 
     private List<TableStream> expiredStreams(Table table) {
-        long oldest = epochMillis.getAsLong() - retentionMillis;
+        long oldest = poolTime.millisOrZero() - retentionMillis;
         return table.streams().all().stream()
                 .filter(stream -> stream.status() == TableStream.Status.DISABLED && stream.disabledAtMillis() < oldest)
                 .toList();

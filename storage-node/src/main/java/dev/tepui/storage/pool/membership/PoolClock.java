@@ -6,6 +6,7 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -22,11 +23,10 @@ import java.util.function.LongSupplier;
  * effect, even if it is this member's own.
  *
  * <p>Each clock is compared with this member's monotonic clock, and a comparison stays valid for a while after its
- * member becomes unreachable. With an even number of clocks there is no majority between the two middle ones. Deleting
- * by age is unsafe both when the current time is too late and when the stored timestamp was too early, so there are two
- * readings: {@link #millis} to decide what is old, and {@link #timestampMillis} for times that are stored. Thread-safe.
+ * member becomes unreachable. With an even number of clocks there is no majority between the two middle ones, so the
+ * readings of {@link PoolTime} differ. Thread-safe.
  */
-public final class PoolClock {
+public final class PoolClock implements PoolTime {
     private static final long ASK_MILLIS = 1_000;
 
     /**
@@ -90,28 +90,17 @@ public final class PoolClock {
         task.close();
     }
 
-    /**
-     * Epoch milliseconds, never ahead of a majority of the known clocks. Empty while fewer than a majority of the
-     * cell's clocks are known: just after the start, or after ten minutes of a network partition.
-     */
+    @Override
     public OptionalLong millis() {
         return epochMillis(ahead);
     }
 
-    /** Like {@link #millis}, but 0 while the time is unknown, so that nothing counts as old. */
-    public long millisOrZero() {
-        return millis().orElse(0);
-    }
-
-    /**
-     * The best estimate of the time, in epoch milliseconds. While the clocks have no majority, it continues from its
-     * last value on the monotonic clock. Empty only until a majority of the clocks agrees for the first time.
-     */
+    @Override
     public OptionalLong estimateMillis() {
         return hasAgreed ? epochMillis(estimateAhead) : OptionalLong.empty();
     }
 
-    /** Like {@link #estimateMillis}, but falls back to a single clock. Never use it to decide what is old. */
+    @Override
     public long timestampMillis() {
         OptionalLong estimate = epochMillis(estimateAhead);
         return estimate.isPresent() ? estimate.getAsLong() : parts.epochMillis().getAsLong();

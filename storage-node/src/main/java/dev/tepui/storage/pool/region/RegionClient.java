@@ -5,6 +5,7 @@ import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionRequest;
 import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Stages;
 import io.vertx.core.Vertx;
@@ -34,7 +35,6 @@ public final class RegionClient implements RegionLink, AutoCloseable {
      * @param here the region of this pool
      * @param peers the current peer regions
      * @param key presents this region's current certificate
-     * @param poolMillis the pool time in epoch milliseconds; empty while it is unknown
      */
     public record Parts(
             Vertx vertx,
@@ -42,7 +42,7 @@ public final class RegionClient implements RegionLink, AutoCloseable {
             String here,
             Supplier<RegionPeers> peers,
             X509ExtendedKeyManager key,
-            Supplier<OptionalLong> poolMillis) {}
+            PoolTime poolTime) {}
 
     private final Parts parts;
     private final Map<String, RegionConnection> connections = new ConcurrentHashMap<>();
@@ -104,7 +104,7 @@ public final class RegionClient implements RegionLink, AutoCloseable {
     }
 
     private Long ahead(OptionalLong theirs, long travelledMillis, Long before) {
-        OptionalLong ours = parts.poolMillis().get();
+        OptionalLong ours = parts.poolTime().millis();
         return theirs.isEmpty() || ours.isEmpty()
                 ? before
                 : Long.valueOf(theirs.getAsLong() + travelledMillis - ours.getAsLong());

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.region;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.http.BoundedBody;
 import io.vertx.core.Future;
@@ -20,7 +21,6 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -83,7 +83,6 @@ public final class RegionServer {
      *
      * @param peers the current peer regions
      * @param key presents this region's current certificate to them
-     * @param poolMillis the pool time, epoch milliseconds; empty while it is unknown
      * @param items applies a batch that another region has sent
      * @param requests executes an API request from a client in another region
      * @param executor runs slow work, such as decoding items
@@ -91,7 +90,7 @@ public final class RegionServer {
     public record Parts(
             Supplier<RegionPeers> peers,
             X509ExtendedKeyManager key,
-            Supplier<OptionalLong> poolMillis,
+            PoolTime poolTime,
             RegionHost host,
             BiFunction<String, ItemBatch, CompletionStage<ItemBatch.Outcome>> items,
             Function<ForwardedRequest, CompletionStage<ForwardedRequest.Response>> requests,
@@ -188,7 +187,7 @@ public final class RegionServer {
         return switch (request.method().name() + " " + request.path()) {
             case "GET " + TIME ->
                 CompletableFuture.completedFuture(
-                        RegionJson.write(parts.poolMillis().get()));
+                        RegionJson.write(parts.poolTime().millis()));
             case "POST " + ITEMS -> items(request, region);
             case "POST " + HANDSHAKE ->
                 body(request)

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.transaction.WriteTransaction.AttemptResult;
 import dev.tepui.storage.task.Timeline;
@@ -26,7 +27,6 @@ public final class Transactions {
      * The dependencies.
      *
      * @param ids generates IDs that are never reused
-     * @param poolMillis the pool time in epoch milliseconds; empty while it is unknown
      * @param poolVersion determines which messages may be sent
      */
     public record Parts(
@@ -34,7 +34,7 @@ public final class Transactions {
             ConflictRetries retries,
             Scheduler scheduler,
             Supplier<UUID> ids,
-            Supplier<OptionalLong> poolMillis,
+            PoolTime poolTime,
             PoolVersion poolVersion) {}
 
     private final Parts parts;
@@ -72,7 +72,7 @@ public final class Transactions {
             List<Command.OfItem> actions, String token, Bytes digest, Timeline time) {
         Transaction.Token known = null;
         if (token != null) {
-            OptionalLong now = parts.poolMillis().get();
+            OptionalLong now = parts.poolTime().estimateMillis();
             if (now.isEmpty()) {
                 return CompletableFuture.failedFuture(new Groups.UnavailableException(
                         "cannot check the client request token because the pool time is unknown"));

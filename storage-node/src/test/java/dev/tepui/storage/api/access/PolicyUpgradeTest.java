@@ -18,6 +18,7 @@ import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.Verdict;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ResourcePolicies;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.wire.json.PolicyJson;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -66,7 +67,8 @@ class PolicyUpgradeTest {
         pool.write(Replica.CATALOGUE, new Command.RaiseVersion(BEFORE));
         Operation create =
                 new CreateTable(pool, new TableDescription(() -> 1, new TableEncryption("r", false)), () -> BEFORE);
-        Operation put = PolicyOperations.of(pool, pool, () -> 1).get("PutResourcePolicy");
+        Operation put =
+                PolicyOperations.of(pool, pool, FakePoolTime.of(() -> 1)).get("PutResourcePolicy");
         JsonObject table = new JsonObject("""
                 {"TableName": "people", "BillingMode": "PAY_PER_REQUEST",
                  "AttributeDefinitions": [{"AttributeName": "pk", "AttributeType": "S"}],

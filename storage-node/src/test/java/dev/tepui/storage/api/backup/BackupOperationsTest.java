@@ -14,6 +14,7 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.RecoveryHistory;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -275,7 +276,8 @@ class BackupOperationsTest {
 
     @Test
     void shouldReportThatThereIsNoObjectStore() {
-        Backups without = new Backups(server.pool(), () -> "pool", false, () -> PoolVersion.NEWEST, () -> 1, () -> 1);
+        Backups without = new Backups(
+                server.pool(), () -> "pool", false, () -> PoolVersion.NEWEST, FakePoolTime.of(() -> 1), () -> 1);
 
         assertThat(without.unavailableReason())
                 .isEqualTo("Backups need an object store: set spec.objectStore of the StoragePool");

@@ -40,6 +40,7 @@ import dev.tepui.storage.pool.admission.Ticket;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.insights.HotKeyCollector;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.ManualTime;
@@ -185,16 +186,20 @@ public final class TestServer implements AutoCloseable {
     /** Starts a server. */
     public TestServer(ApiServerConfig config, AccessGate access) {
         Map<String, Operation> others = new TreeMap<>(StreamOperations.of(
-                pool, pool, REGION, pool::nowMillis, new StreamRetention(pool::nowMillis, 86_400_000)));
+                pool,
+                pool,
+                REGION,
+                FakePoolTime.of(pool::nowMillis),
+                new StreamRetention(FakePoolTime.of(pool::nowMillis), 86_400_000)));
         // IDs are the same in every run.
         AtomicInteger backupIds = new AtomicInteger();
-        Backups backups =
-                new Backups(pool, () -> "pool", true, () -> version, pool::nowMillis, backupIds::incrementAndGet);
+        Backups backups = new Backups(
+                pool, () -> "pool", true, () -> version, FakePoolTime.of(pool::nowMillis), backupIds::incrementAndGet);
         others.putAll(BackupOperations.of(pool, backups, pool, new TableEncryption(REGION, false)));
         others.putAll(ImportExportOperations.of(MODEL, pool, backups, new TableEncryption(REGION, false)));
         others.putAll(BulkOperations.of(MODEL, pool, backups, REGION));
         others.putAll(GlobalTableOperations.of(pool, REGION));
-        others.putAll(PolicyOperations.of(pool, pool, pool::nowMillis));
+        others.putAll(PolicyOperations.of(pool, pool, FakePoolTime.of(pool::nowMillis)));
         Operations.Environment environment = pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES);
         others.putAll(InsightsOperations.of(
                 pool,
@@ -209,7 +214,7 @@ public final class TestServer implements AutoCloseable {
                 new ScalableTargets(pool, pool, () -> version),
                 pool,
                 REGION,
-                pool::nowMillis,
+                FakePoolTime.of(pool::nowMillis),
                 () -> new UUID(0, targetIds.incrementAndGet())));
         Operations operations = new Operations(MODEL, environment, others);
         RequestObserver observer = new Observer();

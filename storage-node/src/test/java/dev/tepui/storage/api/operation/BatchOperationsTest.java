@@ -103,7 +103,7 @@ class BatchOperationsTest {
                 newest.provisioning(),
                 newest.encryption(),
                 newest.collectionMaxBytes(),
-                newest.epochMillis(),
+                newest.poolTime(),
                 () -> PoolFeature.SPLITS.since() - 1,
                 newest.capacities(),
                 newest.keyCounters(),

@@ -38,6 +38,7 @@ import dev.tepui.storage.pool.catalogue.TableStepRunner;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.catalogue.TimeToLivePropagationStep;
 import dev.tepui.storage.pool.insights.KeyCounters;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.CatalogueProvisioning;
@@ -51,7 +52,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -112,7 +112,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
                 conflicts,
                 waiting,
                 UUID::randomUUID,
-                () -> OptionalLong.of(nowMillis()),
+                FakePoolTime.of(this::nowMillis),
                 () -> PoolVersion.NEWEST));
         return new Operations.Environment(
                 this,
@@ -122,7 +122,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
                 this,
                 new TableEncryption("us-east-1", false),
                 collectionMaxBytes,
-                this::nowMillis,
+                FakePoolTime.of(this::nowMillis),
                 () -> PoolVersion.NEWEST,
                 table -> capacities.of(table),
                 keyCounters,
@@ -342,7 +342,10 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
                 new ReplicatedTables.Follower(this::current, () -> 0),
                 time,
                 new ReplicatedTables.Identity(
-                        () -> new UUID(0, restored.incrementAndGet()), this::nowMillis, () -> "pool", "us-east-1"));
+                        () -> new UUID(0, restored.incrementAndGet()),
+                        FakePoolTime.of(this::nowMillis),
+                        () -> "pool",
+                        "us-east-1"));
     }
 
     @Override

@@ -30,6 +30,7 @@ import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.migration.MigrationSession;
 import dev.tepui.storage.pool.migration.MigrationWrite;
 import dev.tepui.storage.pool.migration.Migrations;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
@@ -68,7 +69,8 @@ class MigratingTableTest {
             () -> CompletableFuture.completedFuture(0L),
             new ReplicatedTables.Follower(() -> done(pool.latest()), () -> 0),
             new VirtualTime(),
-            new ReplicatedTables.Identity(UUID::randomUUID, pool::nowMillis, () -> "pool", "us-east-1"));
+            new ReplicatedTables.Identity(
+                    UUID::randomUUID, FakePoolTime.of(pool::nowMillis), () -> "pool", "us-east-1"));
 
     private MigrationSession session;
 
@@ -163,7 +165,8 @@ class MigratingTableTest {
 
     @Test
     void shouldRestoreABackupAsAnOrdinaryTableUnlessItsDeclarationMigrates() {
-        Backups backups = new Backups(pool, () -> "pool", true, () -> PoolVersion.NEWEST, pool::nowMillis, () -> 1);
+        Backups backups = new Backups(
+                pool, () -> "pool", true, () -> PoolVersion.NEWEST, FakePoolTime.of(pool::nowMillis), () -> 1);
         Reply begun = done(backups.begin(pool.current().get("items"), "backup", null, null));
         String arn = "arn:aws:dynamodb:us-east-1:000000000000:table/items/backup/"
                 + ((Reply.BackupIs) begun).backup().id();

@@ -11,6 +11,7 @@ import dev.tepui.storage.api.operation.ReadMemoryAllowance;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.json.SequenceNumber;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -124,7 +125,11 @@ class GetShardIteratorTest {
     void shouldRejectATimestampUntilThePoolIsUpgraded() {
         InMemoryPool old = new InMemoryPool();
         Operation operation = StreamOperations.of(
-                        old, old, "local", old::nowMillis, new StreamRetention(old::nowMillis, 1))
+                        old,
+                        old,
+                        "local",
+                        FakePoolTime.of(old::nowMillis),
+                        new StreamRetention(FakePoolTime.of(old::nowMillis), 1))
                 .get("GetShardIterator");
         byte[] body = JsonObject.of(
                         "StreamArn",

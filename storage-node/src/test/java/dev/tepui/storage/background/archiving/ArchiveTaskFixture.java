@@ -28,6 +28,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.simulation.delivery.FaultFreeGroups;
@@ -36,7 +37,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +94,7 @@ final class ArchiveTaskFixture {
                 new ArchiveContext.CatalogueAccess(
                         this::catalogue,
                         () -> CompletableFuture.completedFuture(latest.get()),
-                        () -> OptionalLong.of(time.nowMillis())),
+                        FakePoolTime.of(() -> time.nowMillis())),
                 group -> leads,
                 time,
                 new SameThread(),

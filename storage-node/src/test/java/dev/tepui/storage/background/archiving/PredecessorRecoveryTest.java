@@ -21,6 +21,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -459,7 +460,8 @@ class PredecessorRecoveryTest {
                 () -> CompletableFuture.completedFuture(0L),
                 new ReplicatedTables.Follower(world::catalogue, () -> 0),
                 time,
-                new ReplicatedTables.Identity(UUID::randomUUID, time::nowMillis, () -> world.pool, "east"));
+                new ReplicatedTables.Identity(
+                        UUID::randomUUID, FakePoolTime.of(time::nowMillis), () -> world.pool, "east"));
         return new TableHoldGate(tables, world.calm, true)
                 .admit(definition, source, admitted -> tables.declare(definition, null, null, admitted))
                 .toCompletableFuture()

@@ -27,6 +27,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.List;
@@ -107,8 +108,13 @@ class SplitGroupTest {
 
     @Test
     void shouldBeginABackupWhenTheNewGroupIsKnown() {
-        Backups backups =
-                new Backups(world.groups, () -> "pool", true, () -> PoolVersion.NEWEST, world.time::nowMillis, () -> 1);
+        Backups backups = new Backups(
+                world.groups,
+                () -> "pool",
+                true,
+                () -> PoolVersion.NEWEST,
+                FakePoolTime.of(world.time::nowMillis),
+                () -> 1);
         assertThat(world.groups.split(GROUP)).isTrue();
 
         CompletableFuture<Reply> begun =
@@ -129,7 +135,8 @@ class SplitGroupTest {
                 () -> CompletableFuture.completedFuture(0L),
                 new ReplicatedTables.Follower(world::catalogue, () -> 0),
                 world.time,
-                new ReplicatedTables.Identity(UUID::randomUUID, world.time::nowMillis, () -> "pool", "local"));
+                new ReplicatedTables.Identity(
+                        UUID::randomUUID, FakePoolTime.of(world.time::nowMillis), () -> "pool", "local"));
         assertThat(world.groups.split(GROUP)).isTrue();
 
         CompletableFuture<Reply> begun = tables.declare(

@@ -35,6 +35,7 @@ import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -139,7 +140,8 @@ final class BulkPutServer implements AutoCloseable {
                 () -> MODEL,
                 ItemSize.COLLECTION_MAX_BYTES));
         jobs = new JobScheduler(
-                new JobScheduler.Parts(pool(), pool()::current, group -> leads, pool()::nowMillis, runner),
+                new JobScheduler.Parts(
+                        pool(), pool()::current, group -> leads, FakePoolTime.of(pool()::nowMillis), runner),
                 Map.of(BulkPut.class, job));
         jobs.start();
     }

@@ -31,6 +31,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -108,7 +109,7 @@ class ExportJobTest {
                 () -> catalogue,
                 job -> end,
                 () -> MODEL.input("ExportTableToPointInTime"),
-                System::currentTimeMillis);
+                FakePoolTime.of(System::currentTimeMillis));
     }
 
     /** A part that is exported twice because of a leader change is identical both times. */

@@ -35,6 +35,7 @@ import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.json.JsonText;
@@ -303,7 +304,7 @@ class FilteredExportTest {
                 () -> catalogue,
                 job -> new ArchiveEnds.End.Reached(ARCHIVE),
                 () -> REQUEST,
-                System::currentTimeMillis);
+                FakePoolTime.of(System::currentTimeMillis));
         String stored = StructureJson.text(request(filter, format, viewOrNull));
         Job.Export work = new Job.Export("arn", ARCHIVE, viewOrNull == null ? 0 : 1_000, 2_000, stored);
         Job job = new Job(

@@ -22,6 +22,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.io.ByteArrayOutputStream;
@@ -81,7 +82,7 @@ class ImportJobTest {
                 new ImportTableCreator(pool, pool, pool, "us-east-1", new Random(1)),
                 () -> MODEL));
         jobs = new JobScheduler(
-                new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, runner),
+                new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner),
                 Map.of(Job.Import.class, importing));
         jobs.start();
     }

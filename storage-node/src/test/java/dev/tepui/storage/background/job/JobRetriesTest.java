@@ -10,6 +10,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -35,8 +36,8 @@ class JobRetriesTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final VirtualTime time = new VirtualTime();
-    private final JobScheduler.Parts parts =
-            new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, new BackgroundRunner(time));
+    private final JobScheduler.Parts parts = new JobScheduler.Parts(
+            pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), new BackgroundRunner(time));
 
     @TempDir
     private Path volumes;
@@ -112,7 +113,8 @@ class JobRetriesTest {
         try (RealTime clock = new RealTime();
                 BackgroundRunner runner = new BackgroundRunner(clock)) {
             new JobScheduler(
-                            new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, runner),
+                            new JobScheduler.Parts(
+                                    pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner),
                             Map.of(Job.Import.class, (job, part) -> {
                                 ends.get(job.id()).await();
                                 return Job.Counts.NONE;
@@ -151,7 +153,12 @@ class JobRetriesTest {
         AtomicInteger attempts = new AtomicInteger();
         FastTime fast = new FastTime();
         JobScheduler jobs = new JobScheduler(
-                new JobScheduler.Parts(pool, pool::current, group -> true, pool::nowMillis, new BackgroundRunner(fast)),
+                new JobScheduler.Parts(
+                        pool,
+                        pool::current,
+                        group -> true,
+                        FakePoolTime.of(pool::nowMillis),
+                        new BackgroundRunner(fast)),
                 Map.of(Job.Import.class, (job, part) -> {
                     attempts.incrementAndGet();
                     throw failure;

@@ -33,6 +33,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.RealTime;
 import java.math.BigDecimal;
@@ -72,7 +73,7 @@ class RestoreJobTest {
     private final BackgroundRunner runner = new BackgroundRunner(time);
     private final Set<Integer> led = new ConcurrentSkipListSet<>(Set.of(Replica.CATALOGUE, 0, 1, 2, 3));
     private final JobScheduler jobs = new JobScheduler(
-            new JobScheduler.Parts(pool, pool::current, led::contains, pool::nowMillis, runner),
+            new JobScheduler.Parts(pool, pool::current, led::contains, FakePoolTime.of(pool::nowMillis), runner),
             Map.of(Job.Restore.class, new RestoreJob(pool, runner, pool::current, stores(), MemoryScratch::new)));
 
     @AfterEach

@@ -13,6 +13,7 @@ import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.StreamExpiryStep;
 import dev.tepui.storage.pool.catalogue.TableStep;
 import dev.tepui.storage.pool.catalogue.TableStepRunner;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.List;
@@ -42,12 +43,13 @@ class ChangeLogTrimmerTest {
                         + "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}}");
         new ChangeLogTrimmer(
                         new ChangeLogTrimmer.Parts(pool, pool::current, group -> leads, time),
-                        new ChangeLogTrimmer.Retention(this::nowMillis, RETENTION_MILLIS, PERIOD_MILLIS))
+                        new ChangeLogTrimmer.Retention(
+                                FakePoolTime.of(this::nowMillis), RETENTION_MILLIS, PERIOD_MILLIS))
                 .start();
         new TableStepRunner(
                         List.<TableStep>of(
                                 new ConsumerPropagationStep(pool),
-                                new StreamExpiryStep(pool, this::nowMillis, RETENTION_MILLIS)),
+                                new StreamExpiryStep(pool, FakePoolTime.of(this::nowMillis), RETENTION_MILLIS)),
                         pool::current,
                         () -> true,
                         time)

@@ -6,6 +6,7 @@ import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.table.SweepSettings;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.net.http.HttpResponse;
@@ -38,7 +39,7 @@ class ExpirySweeperTest {
                 pool,
                 pool::current,
                 group -> leads.test(group),
-                this::poolMillis,
+                new FakePoolTime(this::poolMillis),
                 new BackgroundRunner(time),
                 Long.MAX_VALUE,
                 this::deleted));

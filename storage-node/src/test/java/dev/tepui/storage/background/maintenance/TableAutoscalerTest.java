@@ -27,6 +27,7 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.pool.capacity.Consumption;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.Collections;
 import java.util.HashMap;
@@ -79,7 +80,7 @@ class TableAutoscalerTest {
                 new ScalableTargets(pool, pool, () -> version),
                 of -> consumed.getOrDefault(of, List.of()),
                 () -> leads,
-                time::nowMillis,
+                FakePoolTime.of(time::nowMillis),
                 () -> new UUID(0, time.nowMillis()),
                 time));
         scaling.start();

@@ -17,6 +17,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.ArrayList;
@@ -64,7 +65,8 @@ class TimeMarkerTest {
                 new Marked(),
                 () -> new Catalogue(1, new TreeMap<>(Map.of("orders", table))),
                 group -> led.contains(group),
-                () -> clockIsKnown ? OptionalLong.of(BEGIN + time.nowMillis() - began) : OptionalLong.empty(),
+                new FakePoolTime(
+                        () -> clockIsKnown ? OptionalLong.of(BEGIN + time.nowMillis() - began) : OptionalLong.empty()),
                 () -> version,
                 time));
         marking.start();

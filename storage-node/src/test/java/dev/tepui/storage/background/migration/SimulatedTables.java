@@ -9,6 +9,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.MigrationVersion;
 import dev.tepui.storage.pool.migration.MigrationWrite;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
 import java.util.ArrayList;
@@ -58,7 +59,14 @@ final class SimulatedTables implements SourceTable, LocalScheduler {
         PagePermits permits = new PagePermits(0);
         SourceReader reader =
                 new SourceReader(this, new BackgroundRunner(this), permits, stream::nextSequence, unitsPerSecond);
-        return new Transfer(reader, sourceCheck, new Target(), stream, TestItems.KEYS, permits, clock::incrementAndGet);
+        return new Transfer(
+                reader,
+                sourceCheck,
+                new Target(),
+                stream,
+                TestItems.KEYS,
+                permits,
+                FakePoolTime.of(clock::incrementAndGet));
     }
 
     synchronized double consumedUnits() {

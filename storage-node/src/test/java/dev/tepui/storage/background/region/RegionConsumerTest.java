@@ -17,11 +17,11 @@ import dev.tepui.storage.model.region.RegionRequest;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -115,7 +115,7 @@ class RegionConsumerTest {
         RegionConsumers sending = new RegionConsumers(new RegionConsumers.Parts(
                 pool,
                 other,
-                () -> OptionalLong.of(pool.nowMillis()),
+                FakePoolTime.of(() -> pool.nowMillis()),
                 Runnable::run,
                 new Random(1),
                 RegionObserver.NONE));
@@ -193,7 +193,7 @@ class RegionConsumerTest {
 
     private ItemBatch.Outcome take(String tableId, RegionalItem item) {
         return new InboundItemRouter(new InboundItemRouter.Parts(
-                        pool, pool::current, () -> OptionalLong.of(pool.nowMillis()), RegionObserver.NONE))
+                        pool, pool::current, FakePoolTime.of(() -> pool.nowMillis()), RegionObserver.NONE))
                 .take(THERE, new ItemBatch("orders", tableId, List.of(item)))
                 .toCompletableFuture()
                 .join();

@@ -20,6 +20,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.catalogue.TableStepRunner;
 import dev.tepui.storage.pool.catalogue.VersionCleanupStep;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.simulation.RealTime;
@@ -145,7 +146,7 @@ final class SharedPools {
                             plain.provisioning(),
                             new TableEncryption(name, false),
                             plain.collectionMaxBytes(),
-                            plain.epochMillis(),
+                            plain.poolTime(),
                             plain.poolVersion(),
                             plain.capacities(),
                             plain.keyCounters(),
@@ -156,22 +157,27 @@ final class SharedPools {
                     pool,
                     pool,
                     () -> DEFINITIONS,
-                    pool::nowMillis,
+                    FakePoolTime.of(pool::nowMillis),
                     new AntiEntropyResponder(pool, pool::current, Runnable::run),
                     new FinalReplicationStep(pool, this::isReachable, pool::nowMillis, time, 0)));
-            arriving = new InboundItemRouter(
-                    new InboundItemRouter.Parts(pool, pool::current, OptionalLong::empty, RegionObserver.NONE));
+            arriving = new InboundItemRouter(new InboundItemRouter.Parts(
+                    pool, pool::current, new FakePoolTime(OptionalLong::empty), RegionObserver.NONE));
         }
 
         private void start() {
             RegionConsumers sending = new RegionConsumers(new RegionConsumers.Parts(
-                    pool, this, OptionalLong::empty, Runnable::run, new Random(1), RegionObserver.NONE));
+                    pool,
+                    this,
+                    new FakePoolTime(OptionalLong::empty),
+                    Runnable::run,
+                    new Random(1),
+                    RegionObserver.NONE));
             deliveries = new DeliveryScheduler(
                     new DeliveryScheduler.Parts(pool, new BackgroundRunner(time), Runnable::run, DeliveryObserver.NONE),
                     new DeliveryScheduler.Scope(pool::current, sending::of, group -> true));
             deliveries.start();
-            new RegionBacklogLimiter(
-                            new RegionBacklogLimiter.Parts(pool, pool, () -> true, pool::nowMillis, time, AWAY_MILLIS))
+            new RegionBacklogLimiter(new RegionBacklogLimiter.Parts(
+                            pool, pool, () -> true, FakePoolTime.of(pool::nowMillis), time, AWAY_MILLIS))
                     .start();
             new TableStepRunner(List.of(new VersionCleanupStep(pool)), pool::current, () -> true, time).start();
             new RegionPeerPoller(new RegionPeerPoller.Parts(
@@ -180,7 +186,7 @@ final class SharedPools {
                             pool,
                             pool,
                             () -> true,
-                            pool::nowMillis,
+                            FakePoolTime.of(pool::nowMillis),
                             time,
                             new SharedSettingsSync(
                                     new SharedSettingsSync.Parts(() -> DEFINITIONS, pool::current, pool, time))))

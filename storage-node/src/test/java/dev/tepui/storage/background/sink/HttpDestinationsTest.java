@@ -13,6 +13,7 @@ import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.node.metrics.DeliveryMetrics;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.wire.json.SequenceNumber;
 import io.prometheus.client.CollectorRegistry;
 import io.vertx.core.MultiMap;
@@ -242,7 +243,8 @@ class HttpDestinationsTest {
                 new StreamSink.RetryPolicy(1, StreamSink.UNLIMITED, format == Format.LAMBDA, false));
         DeliveryMetrics metrics = new DeliveryMetrics(new CollectorRegistry(), () -> 0);
         return new OpenSink(
-                new SinkConsumers.Parts(poster, secrets::get, null, null, "r", () -> 0, new Random(1), metrics),
+                new SinkConsumers.Parts(
+                        poster, secrets::get, null, null, "r", FakePoolTime.of(() -> 0), new Random(1), metrics),
                 ChangeEventsTest.ORDERS,
                 new TableSink(sink, 1, TableSink.Status.ACTIVE));
     }

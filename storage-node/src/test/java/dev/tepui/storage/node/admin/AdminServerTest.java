@@ -28,6 +28,7 @@ import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ReplicaStates;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionContact;
@@ -54,7 +55,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -143,12 +143,12 @@ class AdminServerTest {
 
     private void addPoolRoutes(AdminRoutes routes, Placement placement) {
         Groups groups = new StatisticsOnly();
-        Backups backups = new Backups(groups, () -> "pool", false, () -> 3, () -> NOW_MILLIS, () -> 1);
+        Backups backups = new Backups(groups, () -> "pool", false, () -> 3, FakePoolTime.of(() -> NOW_MILLIS), () -> 1);
         FenceAdmin fences = new FenceAdmin(tables, new FencingTokens(tables, groups), new Random(1));
         TableStates states = new TableStates(new TableStates.Parts(
                 groups,
                 "us-east-1",
-                () -> OptionalLong.of(NOW_MILLIS),
+                FakePoolTime.of(() -> NOW_MILLIS),
                 tables::current,
                 backups::unavailableReason,
                 () -> false,

@@ -17,6 +17,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -28,7 +29,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,9 +49,15 @@ class BackupAdminTest {
             () -> CompletableFuture.completedFuture(0L),
             new ReplicatedTables.Follower(groups::catalogue, () -> 0),
             new VirtualTime(),
-            new ReplicatedTables.Identity(() -> new UUID(1, 2), () -> NOW_MILLIS, () -> "pool", "us-east-1"));
-    private final Backups backups =
-            new Backups(groups, () -> "pool", true, () -> groups.catalogue().poolVersion(), () -> NOW_MILLIS, () -> 1);
+            new ReplicatedTables.Identity(
+                    () -> new UUID(1, 2), FakePoolTime.of(() -> NOW_MILLIS), () -> "pool", "us-east-1"));
+    private final Backups backups = new Backups(
+            groups,
+            () -> "pool",
+            true,
+            () -> groups.catalogue().poolVersion(),
+            FakePoolTime.of(() -> NOW_MILLIS),
+            () -> 1);
     private final BackupAdmin admin = new BackupAdmin(tables, groups, backups, "us-east-1");
     private final TableAdmin tableAdmin = new TableAdmin(
             tables,
@@ -59,7 +65,7 @@ class BackupAdminTest {
             new TableStates(new TableStates.Parts(
                     groups,
                     "us-east-1",
-                    () -> OptionalLong.of(NOW_MILLIS),
+                    FakePoolTime.of(() -> NOW_MILLIS),
                     groups::catalogue,
                     () -> null,
                     () -> false,

@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.migration.MigrationSession;
 import dev.tepui.storage.pool.migration.Migrations;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -24,7 +25,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -59,14 +59,16 @@ class MigrationJsonTest {
             () -> CompletableFuture.completedFuture(0L),
             new ReplicatedTables.Follower(groups::catalogue, () -> 0),
             new VirtualTime(),
-            new ReplicatedTables.Identity(() -> new UUID(1, 2), () -> NOW_MILLIS, () -> "pool", "us-east-1"));
+            new ReplicatedTables.Identity(
+                    () -> new UUID(1, 2), FakePoolTime.of(() -> NOW_MILLIS), () -> "pool", "us-east-1"));
     private final TableAdmin admin = new TableAdmin(
             tables,
-            new Backups(groups, () -> "pool", false, () -> PoolVersion.NEWEST, () -> NOW_MILLIS, () -> 1),
+            new Backups(
+                    groups, () -> "pool", false, () -> PoolVersion.NEWEST, FakePoolTime.of(() -> NOW_MILLIS), () -> 1),
             new TableStates(new TableStates.Parts(
                     groups,
                     "us-east-1",
-                    () -> OptionalLong.of(nowMillis),
+                    FakePoolTime.of(() -> nowMillis),
                     groups::catalogue,
                     () -> null,
                     () -> false,

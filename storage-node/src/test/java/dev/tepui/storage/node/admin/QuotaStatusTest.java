@@ -8,6 +8,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -33,7 +34,7 @@ class QuotaStatusTest {
             () -> CompletableFuture.completedFuture(0L),
             new ReplicatedTables.Follower(groups::catalogue, () -> 0),
             new VirtualTime(),
-            new ReplicatedTables.Identity(() -> new UUID(1, 2), () -> 1, () -> "pool", "us-east-1"));
+            new ReplicatedTables.Identity(() -> new UUID(1, 2), FakePoolTime.of(() -> 1), () -> "pool", "us-east-1"));
 
     private static Buffer golden(String name) throws IOException {
         return Buffer.buffer(Files.readString(GOLDEN.resolve(name)));

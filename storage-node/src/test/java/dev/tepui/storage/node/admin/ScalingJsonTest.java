@@ -13,6 +13,7 @@ import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -24,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -46,14 +46,21 @@ class ScalingJsonTest {
             () -> CompletableFuture.completedFuture(0L),
             new ReplicatedTables.Follower(groups::catalogue, () -> 0),
             new VirtualTime(),
-            new ReplicatedTables.Identity(() -> new UUID(1, 2), () -> NOW_MILLIS, () -> "pool", "us-east-1"));
+            new ReplicatedTables.Identity(
+                    () -> new UUID(1, 2), FakePoolTime.of(() -> NOW_MILLIS), () -> "pool", "us-east-1"));
     private final TableAdmin admin = new TableAdmin(
             tables,
-            new Backups(groups, () -> "pool", true, () -> PoolFeature.SPLITS.since(), () -> NOW_MILLIS, () -> 1),
+            new Backups(
+                    groups,
+                    () -> "pool",
+                    true,
+                    () -> PoolFeature.SPLITS.since(),
+                    FakePoolTime.of(() -> NOW_MILLIS),
+                    () -> 1),
             new TableStates(new TableStates.Parts(
                     groups,
                     "us-east-1",
-                    () -> OptionalLong.of(NOW_MILLIS),
+                    FakePoolTime.of(() -> NOW_MILLIS),
                     groups::catalogue,
                     () -> null,
                     () -> false,

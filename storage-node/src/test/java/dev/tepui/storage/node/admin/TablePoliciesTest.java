@@ -7,6 +7,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.catalogue.Backups;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -34,9 +35,15 @@ class TablePoliciesTest {
     private final InMemoryPool pool = new InMemoryPool();
     private final TableAdmin admin = new TableAdmin(
             pool,
-            new Backups(pool, () -> "pool", false, () -> 5, pool::nowMillis, () -> 1),
+            new Backups(pool, () -> "pool", false, () -> 5, FakePoolTime.of(pool::nowMillis), () -> 1),
             new TableStates(new TableStates.Parts(
-                    pool, "us-east-1", OptionalLong::empty, pool::current, () -> null, () -> false, new RealTime())),
+                    pool,
+                    "us-east-1",
+                    new FakePoolTime(OptionalLong::empty),
+                    pool::current,
+                    () -> null,
+                    () -> false,
+                    new RealTime())),
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS)));
 
     @BeforeEach

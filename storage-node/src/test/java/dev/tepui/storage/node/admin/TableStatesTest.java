@@ -32,6 +32,7 @@ import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.RealTime;
 import io.vertx.core.json.JsonObject;
@@ -58,7 +59,7 @@ class TableStatesTest {
     private final TableStates states = new TableStates(new TableStates.Parts(
             groups,
             "us-east-1",
-            OptionalLong::empty,
+            new FakePoolTime(OptionalLong::empty),
             () -> new Catalogue(0, Collections.emptySortedMap()),
             () -> null,
             () -> true,

@@ -20,6 +20,7 @@ import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.insights.KeyCounters;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.LocalReplicas;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionPeers;
@@ -56,7 +57,7 @@ final class IdleMember {
                         new TableLimitMetrics(() -> catalogue),
                         new HotKeyMetrics(() -> catalogue, new KeyCounters(() -> catalogue, () -> 0)),
                         new RecoveryMetrics(new RecoveryMetrics.Sources(
-                                () -> catalogue, () -> 1, group -> true, replicas::read, () -> 0)),
+                                () -> catalogue, () -> 1, group -> true, replicas::read, FakePoolTime.of(() -> 0))),
                         new AntiEntropyMetrics(() -> catalogue),
                         new RegionCaMetrics(() -> RegionPeers.NONE, () -> 0),
                         new CertificateMetrics(() -> new TlsState(null, null, null), () -> 0),

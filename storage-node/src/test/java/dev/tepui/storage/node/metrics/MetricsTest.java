@@ -31,6 +31,7 @@ import dev.tepui.storage.model.table.TableReplicas;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionPeers;
@@ -361,7 +362,8 @@ class MetricsTest {
         Catalogue nothing = new Catalogue(0, new TreeMap<>());
         new TableSizeMetrics(new TableSizeMetrics.Sources(() -> nothing, new InMemoryPool(), group -> true, null))
                 .register(registry);
-        new RecoveryMetrics(new RecoveryMetrics.Sources(() -> nothing, () -> 1, group -> true, null, () -> 0))
+        new RecoveryMetrics(new RecoveryMetrics.Sources(
+                        () -> nothing, () -> 1, group -> true, null, FakePoolTime.of(() -> 0)))
                 .register(registry);
         new TableLimitMetrics(() -> nothing).register(registry);
         new HotKeyMetrics(() -> nothing, null).register(registry);

@@ -20,6 +20,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,7 @@ class RecoveryMetricsTest {
                         group -> true,
                         (group, read) -> new ReadReply.ArchivesAre(List.of(new ArchiveProgress(
                                 1, archive, Position.START, 11_000, lastMillis.applyAsLong(group), 0, 0))),
-                        () -> NOW))
+                        FakePoolTime.of(() -> NOW)))
                 .register(registry);
     }
 

@@ -21,11 +21,11 @@ import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,14 +48,15 @@ class ArchivedTablesTest {
                 () -> CompletableFuture.completedFuture(0L),
                 new ReplicatedTables.Follower(of::catalogue, () -> 0),
                 time,
-                new ReplicatedTables.Identity(UUID::randomUUID, time::nowMillis, () -> "pool", "local"));
+                new ReplicatedTables.Identity(
+                        UUID::randomUUID, FakePoolTime.of(time::nowMillis), () -> "pool", "local"));
     }
 
     @BeforeEach
     void work() {
         time.pass(MINUTE);
         groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.BACKUPS.since()));
-        FinalBackupStep moments = new FinalBackupStep(groups, () -> "pool", () -> OptionalLong.of(time.nowMillis()));
+        FinalBackupStep moments = new FinalBackupStep(groups, () -> "pool", FakePoolTime.of(() -> time.nowMillis()));
         List<TableStep> steps =
                 List.of(new TableRemovalStep(groups, groups::catalogue, moments), new ConsumerPropagationStep(groups));
         new TableStepRunner(steps, groups::catalogue, () -> true, time).start();

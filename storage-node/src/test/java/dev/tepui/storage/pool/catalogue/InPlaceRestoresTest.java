@@ -35,11 +35,11 @@ import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.model.table.TableStream;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,7 +62,10 @@ class InPlaceRestoresTest {
             new ReplicatedTables.Follower(groups::catalogue, () -> 0),
             time,
             new ReplicatedTables.Identity(
-                    () -> new UUID(1, clock.incrementAndGet()), clock::incrementAndGet, () -> "pool", "east"));
+                    () -> new UUID(1, clock.incrementAndGet()),
+                    FakePoolTime.of(clock::incrementAndGet),
+                    () -> "pool",
+                    "east"));
     private Table original;
 
     @BeforeEach
@@ -119,19 +122,20 @@ class InPlaceRestoresTest {
     }
 
     private GenerationSealStep sealing() {
-        return new GenerationSealStep(groups, clock::incrementAndGet, time);
+        return new GenerationSealStep(groups, FakePoolTime.of(clock::incrementAndGet), time);
     }
 
     private void runSteps() {
         for (int round = 0; round < 10; round++) {
             for (Table table : groups.catalogue().allTables()) {
-                FinalBackupStep lastMoments = new FinalBackupStep(groups, () -> "pool", () -> OptionalLong.of(NOW));
+                FinalBackupStep lastMoments = new FinalBackupStep(groups, () -> "pool", FakePoolTime.of(() -> NOW));
                 Stream.of(
                                 sealing(),
                                 new TableRemovalStep(groups, groups::catalogue, lastMoments),
                                 new ConsumerPropagationStep(groups),
                                 new RestoreSwitchStep(groups, groups::catalogue, sealing()),
-                                new ReplacedTableReleaseStep(groups, groups::catalogue, lastMoments, clock::get, false))
+                                new ReplacedTableReleaseStep(
+                                        groups, groups::catalogue, lastMoments, FakePoolTime.of(clock::get), false))
                         .filter(step -> step.isNeeded(table))
                         .findFirst()
                         .ifPresent(

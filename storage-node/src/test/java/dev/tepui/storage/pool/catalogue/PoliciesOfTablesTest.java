@@ -14,6 +14,7 @@ import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.List;
@@ -40,7 +41,7 @@ class PoliciesOfTablesTest {
             () -> CompletableFuture.completedFuture(0L),
             new ReplicatedTables.Follower(groups::catalogue, () -> 0),
             time,
-            new ReplicatedTables.Identity(UUID::randomUUID, time::nowMillis, () -> "pool", "local"));
+            new ReplicatedTables.Identity(UUID::randomUUID, FakePoolTime.of(time::nowMillis), () -> "pool", "local"));
 
     private Reply declare(ResourcePolicies policies) {
         return tables.declare(ORDERS.with(policies), "uid")

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.UUID;
@@ -16,7 +17,7 @@ class ReplicatedTablesTest {
             () -> CompletableFuture.completedFuture(0L),
             new ReplicatedTables.Follower(groups::catalogue, () -> 0),
             time,
-            new ReplicatedTables.Identity(UUID::randomUUID, time::nowMillis, () -> "pool", "local"));
+            new ReplicatedTables.Identity(UUID::randomUUID, FakePoolTime.of(time::nowMillis), () -> "pool", "local"));
     private boolean holds;
 
     @Test

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.MemoryTables;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -88,7 +89,7 @@ class TableRemovalStepTest {
     }
 
     private void removal() {
-        FinalBackupStep none = new FinalBackupStep(groups, () -> "pool", OptionalLong::empty);
+        FinalBackupStep none = new FinalBackupStep(groups, () -> "pool", new FakePoolTime(OptionalLong::empty));
         new TableStepRunner(
                         List.of(new TableRemovalStep(groups, tables::current, none)),
                         tables::current,
@@ -151,7 +152,8 @@ class TableRemovalStepTest {
                 () -> CompletableFuture.completedFuture(42L),
                 new ReplicatedTables.Follower(tables::current, () -> applied[0]),
                 time,
-                new ReplicatedTables.Identity(java.util.UUID::randomUUID, () -> 1, () -> "pool", "local"));
+                new ReplicatedTables.Identity(
+                        java.util.UUID::randomUUID, FakePoolTime.of(() -> 1), () -> "pool", "local"));
         CompletableFuture<Catalogue> latest = replicated.latest().toCompletableFuture();
         time.pass(1_000);
         assertThat(latest).isNotDone();

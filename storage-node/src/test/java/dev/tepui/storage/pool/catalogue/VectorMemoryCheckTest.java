@@ -27,6 +27,7 @@ import dev.tepui.storage.model.table.TableDefinition.ProjectionType;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -54,7 +55,8 @@ class VectorMemoryCheckTest {
                     () -> CompletableFuture.completedFuture(0L),
                     new ReplicatedTables.Follower(groups::catalogue, () -> 0),
                     time,
-                    new ReplicatedTables.Identity(UUID::randomUUID, time::nowMillis, () -> "pool", "local"))
+                    new ReplicatedTables.Identity(
+                            UUID::randomUUID, FakePoolTime.of(time::nowMillis), () -> "pool", "local"))
             .withVectorMemoryCheck(new VectorMemoryCheck(groups, () -> roomBytes));
 
     private Table createTable(String name) {

@@ -38,6 +38,7 @@ import dev.tepui.storage.pool.catalogue.TableRemovalStep;
 import dev.tepui.storage.pool.catalogue.TableStep;
 import dev.tepui.storage.pool.catalogue.TableStepRunner;
 import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.simulation.delivery.FlakyGroups;
@@ -88,7 +89,7 @@ final class MigratingPool {
                 new ReplicatedTables.Follower(this::catalogue, () -> 0),
                 time,
                 new ReplicatedTables.Identity(
-                        () -> new UUID(1, random.nextLong()), () -> NOW_MILLIS, () -> "pool", "eu"));
+                        () -> new UUID(1, random.nextLong()), FakePoolTime.of(() -> NOW_MILLIS), () -> "pool", "eu"));
         migrations = new Migrations(groups, tables);
         apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.MIGRATION.since()));
         List<TableStep> steps = List.of(

@@ -17,6 +17,7 @@ import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.SettingVersions;
 import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.node.tls.RegionTls;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
 import dev.tepui.storage.simulation.LocalScheduler;
@@ -36,7 +37,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -114,7 +114,7 @@ class RegionLinkTest {
         server = new RegionServer(new RegionServer.Parts(
                 east::peers,
                 east.key(),
-                () -> OptionalLong.of(EASTERN_MILLIS),
+                FakePoolTime.of(() -> EASTERN_MILLIS),
                 host,
                 (region, batch) -> {
                     heard.add(batch);
@@ -149,7 +149,7 @@ class RegionLinkTest {
                 WEST,
                 westernFiles::peers,
                 westernFiles.key(),
-                () -> OptionalLong.of(EASTERN_MILLIS - 5_000)));
+                FakePoolTime.of(() -> EASTERN_MILLIS - 5_000)));
     }
 
     @AfterEach

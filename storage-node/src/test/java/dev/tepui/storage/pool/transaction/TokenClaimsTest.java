@@ -13,11 +13,11 @@ import dev.tepui.storage.model.expression.Function;
 import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class TokenClaimsTest {
                 new ConflictRetries(STANDSTILL, new Random(1)),
                 scheduler,
                 UUID::randomUUID,
-                () -> OptionalLong.of(1_764_000_000_000L),
+                FakePoolTime.of(() -> 1_764_000_000_000L),
                 () -> PoolVersion.NEWEST));
     }
 

@@ -20,6 +20,7 @@ import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.region.RegionLink;
@@ -28,9 +29,7 @@ import dev.tepui.storage.task.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** The adapters of one process of a simulated member. */
 final class SimulatedAdapters implements Adapters, Network {
@@ -119,10 +118,10 @@ final class SimulatedAdapters implements Adapters, Network {
     }
 
     @Override
-    public RegionLink connectToRegions(Scheduler scheduler, Supplier<OptionalLong> poolMillis) {
+    public RegionLink connectToRegions(Scheduler scheduler, PoolTime poolTime) {
         return world.regions.size() == 1
                 ? RegionLink.NONE
-                : new SimulatedRegionLink(world, member, scheduler, poolMillis);
+                : new SimulatedRegionLink(world, member, scheduler, poolTime::millis);
     }
 
     @Override

@@ -44,6 +44,7 @@ import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.insights.KeyCounters;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.pool.transaction.ConflictRetries;
@@ -53,7 +54,6 @@ import dev.tepui.storage.wire.shape.Shape;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 
 /** The registry of all operations of this version by name, each with its request shape. Thread-safe. */
 public final class Operations {
@@ -95,7 +95,6 @@ public final class Operations {
      *
      * @param encryption the pool's encryption settings, including the region in table ARNs
      * @param collectionMaxBytes the maximum size of an item collection
-     * @param epochMillis the clock
      * @param poolVersion determines which commands may be written
      * @param capacities the capacity limits of tables
      * @param keyCounters the counters of Contributor Insights
@@ -108,7 +107,7 @@ public final class Operations {
             Provisioning provisioning,
             TableEncryption encryption,
             long collectionMaxBytes,
-            LongSupplier epochMillis,
+            PoolTime poolTime,
             PoolVersion poolVersion,
             TableCapacities capacities,
             KeyCounters keyCounters,
@@ -134,7 +133,8 @@ public final class Operations {
      */
     public Operations(ApiModel model, Environment environment, Map<String, Operation> others) {
         poolVersion = environment.poolVersion();
-        TableDescription description = new TableDescription(environment.epochMillis(), environment.encryption());
+        TableDescription description =
+                new TableDescription(environment.poolTime()::timestampMillis, environment.encryption());
         TableLookup lookup = new TableLookup(
                 environment.tables(),
                 environment.collectionMaxBytes(),
@@ -155,7 +155,7 @@ public final class Operations {
                 new FinalReplicationStep(
                         groups,
                         region -> environment.regions().link().contact(region).reachable(),
-                        environment.epochMillis(),
+                        environment.poolTime()::timestampMillis,
                         environment.regions().timer())));
         Map<String, Operation> operations = new LinkedHashMap<>();
         operations.put("BatchExecuteStatement", new BatchExecuteStatement(lookup, groups, writer));

@@ -40,7 +40,7 @@ final class KafkaDestination implements Destination {
     @Override
     public CompletionStage<SendOutcome> send(Leadership leadership, List<Change> changes) {
         return submit(leadership, writer -> {
-            long now = parts.epochMillis().getAsLong();
+            long now = parts.poolTime().millisOrZero();
             List<TopicRecord> all = changes.stream()
                     .flatMap(change -> records.of(leadership.group(), change, now).stream())
                     .toList();

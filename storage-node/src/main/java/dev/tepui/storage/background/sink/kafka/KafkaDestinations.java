@@ -5,16 +5,15 @@ import dev.tepui.storage.background.sink.destination.Destination;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
-import java.util.function.LongSupplier;
+import dev.tepui.storage.pool.placement.PoolTime;
 
 /**
  * Opens the destinations of Kafka sinks. The Kafka client is not loaded before the first one is opened.
  *
  * @param region the region in records
- * @param epochMillis the current time
  */
 public record KafkaDestinations(
-        BackgroundRunner runner, ExternalCredentials credentials, String region, LongSupplier epochMillis)
+        BackgroundRunner runner, ExternalCredentials credentials, String region, PoolTime poolTime)
         implements Destination.Factory {
     @Override
     public Destination open(Table table, TableSink sink) {

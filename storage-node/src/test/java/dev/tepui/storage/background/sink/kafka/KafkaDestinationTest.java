@@ -12,6 +12,7 @@ import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.table.SinkTarget.Kafka;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
+import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.RealTime;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ class KafkaDestinationTest {
     private final Map<String, Map<String, String>> secrets = new ConcurrentHashMap<>(Map.of("login", Map.of()));
     private final FakeLeadership leader = new FakeLeadership();
     private final KafkaDestination destination = new KafkaDestination(
-            new KafkaDestinations(new BackgroundRunner(new RealTime()), secrets::get, "r", () -> 0),
+            new KafkaDestinations(new BackgroundRunner(new RealTime()), secrets::get, "r", FakePoolTime.of(() -> 0)),
             Orders.TABLE,
             SINK,
             settings -> {
