@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * {@code firstIndex} are dead even if they are still on disk. Every change is one atomic batch, so a crash never leaves
  * a partial change. Failures are reported as JRaft expects (false, 0, null), and JRaft then stops the replica.
  */
-final class GroupLogStorage implements LogStorage {
+class GroupLogStorage implements LogStorage {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLogStorage.class);
     private static final String FIRST_INDEX = "firstIndex";
 

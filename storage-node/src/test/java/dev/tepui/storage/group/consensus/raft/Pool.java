@@ -102,7 +102,7 @@ final class Pool implements AutoCloseable {
         member.consensus = new RaftConsensus(
                 settings,
                 member.pool,
-                (store, group, options) -> new FailingLog(new GroupLogStorage(store, group), member.logFailing),
+                (store, group, options) -> new FailingLog(store, group, member.logFailing),
                 () -> System.currentTimeMillis() + member.sleptMillis.get());
         member.machines.clear();
         for (int group = 0; group < groups; group++) {

@@ -79,6 +79,19 @@ class RocksStoreTest {
         }
     }
 
+    @Test
+    void shouldKeepALoadedValueInMemory() {
+        try (RocksStore store = RocksStore.open(directory, SMALL)) {
+            put(store, Family.ITEMS, "a", "1");
+            store.flush();
+            assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isSameAs(Store.NOT_IN_MEMORY);
+
+            store.load(Family.ITEMS, bytes("a"));
+
+            assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isEqualTo(bytes("1"));
+        }
+    }
+
     /**
      * With more data than cache, even index partitions are on disk, and RocksDB reports an empty value for the keys
      * that they cover.
