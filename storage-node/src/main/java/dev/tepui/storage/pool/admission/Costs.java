@@ -14,6 +14,11 @@ public final class Costs {
     private static final long LOG_ENTRY = 100;
     private static final long WRITTEN_ITEM = 30;
 
+    /** About the largest item whose write is {@link #SMALL}. */
+    private static final long SMALL_ITEM_BYTES = 12 << 10;
+
+    private static final int LARGE_ITEM_SURCHARGE = 4;
+
     private Costs() {}
 
     /** The cost of one request that reads items. */
@@ -29,6 +34,11 @@ public final class Costs {
     /** The cost of one log entry that writes items. */
     public static long ofWrite(int items, long bytes) {
         return LOG_ENTRY + WRITTEN_ITEM * items + ofBytes(bytes);
+    }
+
+    /** Large items cost more than their CPU time, because other tables wait while they are sent and synced. */
+    static long ofClientWrite(int items, long bytes) {
+        return ofWrite(items, bytes) + LARGE_ITEM_SURCHARGE * ofBytes(Math.max(0, bytes - SMALL_ITEM_BYTES * items));
     }
 
     /** The cost of writing bytes to a file. */

@@ -47,7 +47,7 @@ public record Demand(Kind kind, int table, int key, long cost, int bytes, boolea
 
     /** The demand of a write. */
     public static Demand ofWrite(ItemKey first, int items, int bytes) {
-        return new Demand(Kind.WRITE, first.table(), first.hash(), Costs.ofWrite(items, bytes), bytes, false);
+        return new Demand(Kind.WRITE, first.table(), first.hash(), Costs.ofClientWrite(items, bytes), bytes, false);
     }
 
     /** The demand of reads by key. */
