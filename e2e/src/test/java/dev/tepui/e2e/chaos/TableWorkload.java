@@ -30,7 +30,9 @@ import java.util.zip.GZIPOutputStream;
 
 /** Creates the table of a round, sends its bursts, and verifies that no acknowledged write is lost. */
 final class TableWorkload {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    /** An import can backfill 800 MB of index entries, which takes over five minutes beside clients. */
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
     private static final Pattern MALFORMED =
             Pattern.compile("SerializationException|Syntax error|well formed|detected: Value");
 
