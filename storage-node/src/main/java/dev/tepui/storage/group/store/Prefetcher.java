@@ -23,13 +23,13 @@ public final class Prefetcher {
     private static final Logger LOG = LoggerFactory.getLogger(Prefetcher.class);
 
     /** Slower than a read from the page cache, and faster than one from a network volume. */
-    private static final long SLOW_NANOS = 200_000;
+    private static final long SLOW_NANOS = 400_000;
 
     /** A slow read outweighs this many fast ones. */
-    private static final int SLOW_WEIGHT = 16;
+    private static final int SLOW_WEIGHT = 8;
 
     /** A few reads can be slow because their thread was preempted. */
-    private static final int SCORE_TO_PREFETCH = 4 * SLOW_WEIGHT;
+    private static final int SCORE_TO_PREFETCH = 8 * SLOW_WEIGHT;
 
     private static final int SCORE_MAX = 4 * SCORE_TO_PREFETCH;
 
