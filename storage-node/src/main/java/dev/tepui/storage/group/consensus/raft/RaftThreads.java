@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import dev.tepui.storage.task.ThreadCounts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
@@ -11,11 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The threads of all Raft groups in the process. There are as many as there are running tasks. */
 final class RaftThreads {
     /** The Raft loop. It runs the brief steps of replication: appending to a log in memory, and handling messages. */
-    static final TaskLoop STEPS = new TaskLoop(1, RaftThreads::execute);
-
-    /** Applies committed entries, on the CPUs that the Raft loop leaves. */
-    static final TaskLoop APPLYING =
-            new TaskLoop(Math.max(1, ThreadCounts.ofThisProcess().eventLoops() - 1), STEPS::executeAfterRound);
+    static final TaskLoop STEPS = new TaskLoop();
 
     private static final long IDLE_SECONDS = 5;
     private static final AtomicInteger NUMBERS = new AtomicInteger();

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 public final class SharedDisruptor<T> extends Disruptor<T> {
     /** Where the queues of JRaft's classes run. Any other occupies a thread of its own while it has events. */
     private static final Map<Class<?>, Executor> LOOPS =
-            Map.of(NodeImpl.class, RaftThreads.STEPS, FSMCallerImpl.class, RaftThreads.APPLYING);
+            Map.of(NodeImpl.class, RaftThreads.STEPS, FSMCallerImpl.class, RaftThreads.STEPS::executeAfterRound);
 
     private final EventPoller<T> poller;
 

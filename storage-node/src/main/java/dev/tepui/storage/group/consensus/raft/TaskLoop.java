@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the tasks of many groups on few threads, because waking a thread costs more than most steps of a write. Once a
+ * Runs the tasks of many groups on one thread, because waking a thread costs more than most steps of a write. Once a
  * task has waited for 10 to 20 ms, more threads start, so a task that blocks cannot stop other groups. Tasks must
  * therefore be safe to run concurrently and in any order. Thread-safe.
  */
@@ -25,8 +25,6 @@ final class TaskLoop implements Executor {
     private static final ScheduledExecutorService WATCHDOG = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-watchdog").factory());
 
-    private final int threadsMax;
-    private final Executor starter;
     private final Executor delayed;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
@@ -37,15 +35,12 @@ final class TaskLoop implements Executor {
     private long added;
     private boolean isWatched;
 
-    /** {@code starter} supplies the threads. */
-    TaskLoop(int threadsMax, Executor starter) {
-        this(threadsMax, starter, check -> WATCHDOG.schedule(check, PATIENCE_MILLIS, TimeUnit.MILLISECONDS));
+    TaskLoop() {
+        this(check -> WATCHDOG.schedule(check, PATIENCE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** {@code delayed} runs a check after the time for which tasks may wait. */
-    TaskLoop(int threadsMax, Executor starter, Executor delayed) {
-        this.threadsMax = threadsMax;
-        this.starter = starter;
+    TaskLoop(Executor delayed) {
         this.delayed = delayed;
     }
 
@@ -56,7 +51,7 @@ final class TaskLoop implements Executor {
 
     @Override
     public void execute(Runnable task) {
-        add(List.of(task), starter);
+        add(List.of(task), RaftThreads::execute);
     }
 
     /** Adds tasks, and runs them on the calling thread if the loop is idle. See {@link RaftThreads#continueWith}. */
@@ -80,7 +75,7 @@ final class TaskLoop implements Executor {
     }
 
     private boolean tryReserveThread() {
-        boolean isNeeded = tasks.size() > starting && threads.size() + starting < threadsMax;
+        boolean isNeeded = !tasks.isEmpty() && threads.isEmpty() && starting == 0;
         starting += isNeeded ? 1 : 0;
         return isNeeded;
     }
@@ -114,7 +109,7 @@ final class TaskLoop implements Executor {
     /** Passes the loop to another thread if the caller is in it. Call it before a wait. */
     void leave() {
         if (threads.remove(Thread.currentThread())) {
-            add(List.of(), starter);
+            add(List.of(), RaftThreads::execute);
         }
     }
 

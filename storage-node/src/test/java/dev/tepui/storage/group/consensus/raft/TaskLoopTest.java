@@ -20,7 +20,7 @@ class TaskLoopTest {
     private final Queue<Runnable> checks = new ConcurrentLinkedQueue<>();
 
     /** Its watchdog runs only when a test calls it. */
-    private final TaskLoop loop = new TaskLoop(1, RaftThreads::execute, checks::add);
+    private final TaskLoop loop = new TaskLoop(checks::add);
 
     private void record(String name) {
         order.add(name);
@@ -90,7 +90,7 @@ class TaskLoopTest {
 
     @Test
     void shouldReachATaskBehindManyThatBlock() throws Exception {
-        TaskLoop watched = new TaskLoop(1, RaftThreads::execute);
+        TaskLoop watched = new TaskLoop();
         for (int group = 0; group < 50; group++) {
             watched.execute(done::join);
         }
