@@ -32,6 +32,7 @@ import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.placement.FakePoolTime;
+import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionPeers;
@@ -62,6 +63,8 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
+    private static final PoolTime EPOCH = FakePoolTime.of(() -> 0);
+
     private final CollectorRegistry registry = new CollectorRegistry();
 
     private double requests(String operation, String table, String result) {
@@ -362,8 +365,7 @@ class MetricsTest {
         Catalogue nothing = new Catalogue(0, new TreeMap<>());
         new TableSizeMetrics(new TableSizeMetrics.Sources(() -> nothing, new InMemoryPool(), group -> true, null))
                 .register(registry);
-        new RecoveryMetrics(new RecoveryMetrics.Sources(
-                        () -> nothing, () -> 1, group -> true, null, FakePoolTime.of(() -> 0)))
+        new RecoveryMetrics(new RecoveryMetrics.Sources(() -> nothing, () -> 1, group -> true, null, EPOCH))
                 .register(registry);
         new TableLimitMetrics(() -> nothing).register(registry);
         new HotKeyMetrics(() -> nothing, null).register(registry);
