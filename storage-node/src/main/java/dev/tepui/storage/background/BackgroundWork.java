@@ -191,7 +191,7 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.consensus()::replicas,
                 pool.locals()::writtenHashes,
                 pool.locals()::itemBytes,
-                () -> pool.resourcePressure().disk().totalBytes(),
+                pool.resourcePressure()::reserveBytes,
                 runner.machine().processors(),
                 runner)));
         versionUpgrader = add(new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(

@@ -46,7 +46,7 @@ public final class HotGroupDetector implements Worker {
             Supplier<List<Replica>> replicas,
             IntFunction<List<Integer>> writtenHashes,
             IntToLongFunction itemBytes,
-            LongSupplier volumeBytes,
+            LongSupplier reserveBytes,
             int cpus,
             Scheduler scheduler) {}
 
@@ -105,7 +105,7 @@ public final class HotGroupDetector implements Worker {
                         placement,
                         group,
                         parts.itemBytes().applyAsLong(group),
-                        parts.volumeBytes().getAsLong()));
+                        parts.reserveBytes().getAsLong()));
     }
 
     private CompletionStage<Void> plan(PlannedSplit wanted) {

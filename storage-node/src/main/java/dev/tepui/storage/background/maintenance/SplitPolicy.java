@@ -6,7 +6,6 @@ import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.RebalancePlanner;
-import dev.tepui.storage.pool.protection.Disk;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -24,6 +23,8 @@ public final class SplitPolicy {
     /** A replica of this size is rebuilt in minutes. */
     private static final long SMALL_GROUP_BYTES = 10L << 30;
 
+    private static final long LARGE_GROUP_BYTES = 40L << 30;
+
     /** A group that is busy for more than this fraction of the time is overloaded. */
     private static final double BUSY = 0.5;
 
@@ -34,11 +35,13 @@ public final class SplitPolicy {
      * possible now.
      */
     static Optional<PlannedSplit> forCells(Placement placement, GroupLoads loads) {
+        if (!isQuiet(placement) || roomForGroups(placement) <= 0) {
+            return Optional.empty();
+        }
         // Moves come first, because a child then starts on the cell that must give it away.
-        boolean maySplit = isQuiet(placement)
-                && roomForGroups(placement) > 0
-                && RebalancePlanner.remainingMoves(placement, loads) == 0;
-        return maySplit ? CellShares.afterRebalancing(placement).nextSplit() : Optional.empty();
+        return CellShares.afterRebalancing(placement)
+                .nextSplit()
+                .filter(split -> RebalancePlanner.remainingMoves(placement, loads) == 0);
     }
 
     /** Estimates the number of splits that {@link #forCells} has yet to plan. It is 0 only if there are none. */
@@ -55,13 +58,13 @@ public final class SplitPolicy {
     }
 
     /** On a large volume, a group may grow while its Raft snapshot fits into half of the reserve. */
-    static long groupBytesMax(long volumeBytes) {
-        return Math.max(SMALL_GROUP_BYTES, Disk.reserveBytes(volumeBytes, Disk.AUTOMATIC_RESERVE) / 2);
+    static long groupBytesMax(long reserveBytes) {
+        return Math.clamp(reserveBytes / 2, SMALL_GROUP_BYTES, LARGE_GROUP_BYTES);
     }
 
     /** Returns the split of a group that would take too long to move or rebuild. */
-    static Optional<PlannedSplit> forSize(Placement placement, int group, long bytes, long volumeBytes) {
-        boolean splits = bytes > groupBytesMax(volumeBytes)
+    static Optional<PlannedSplit> forSize(Placement placement, int group, long bytes, long reserveBytes) {
+        boolean splits = bytes > groupBytesMax(reserveBytes)
                 && placement.layout().count() < GroupLayout.GROUPS_MAX
                 && isQuiet(placement);
         return splits ? inTheMiddle(placement.layout(), group) : Optional.empty();

@@ -121,6 +121,11 @@ public final class ResourcePressure {
         return disk;
     }
 
+    /** Returns the space that must stay free on this node's volume. */
+    public long reserveBytes() {
+        return Disk.reserveBytes(disk.totalBytes(), parts.volume().reserve());
+    }
+
     /**
      * Returns whether a group must accept no more data, because it would lose quorum if its voters with low volumes
      * filled up.

@@ -42,7 +42,7 @@ class HotGroupDetectorTest {
                 () -> List.of(group.at("a0")),
                 of -> List.of(100, 200, 300, 400),
                 of -> itemBytes,
-                () -> 1L << 40,
+                () -> 32L << 30,
                 4,
                 time));
         busy.start();

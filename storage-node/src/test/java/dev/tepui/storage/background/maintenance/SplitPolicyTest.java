@@ -9,6 +9,7 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.RebalancePlanner;
+import dev.tepui.storage.pool.protection.Disk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -112,7 +113,15 @@ class SplitPolicyTest {
     @ParameterizedTest
     @CsvSource({"10, 10", "640, 10", "1024, 16", "2560, 40", "16384, 40"})
     void shouldAllowLargerGroupsOnLargerVolumes(long volumeGibibytes, long groupGibibytes) {
-        assertThat(SplitPolicy.groupBytesMax(volumeGibibytes << 30)).isEqualTo(groupGibibytes << 30);
+        long reserve = Disk.reserveBytes(volumeGibibytes << 30, Disk.AUTOMATIC_RESERVE);
+
+        assertThat(SplitPolicy.groupBytesMax(reserve)).isEqualTo(groupGibibytes << 30);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10", "30, 15", "500, 40"})
+    void shouldFitAGroupIntoAConfiguredReserve(long reserveGibibytes, long groupGibibytes) {
+        assertThat(SplitPolicy.groupBytesMax(reserveGibibytes << 30)).isEqualTo(groupGibibytes << 30);
     }
 
     @Test
