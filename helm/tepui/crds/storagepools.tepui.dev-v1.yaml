@@ -60,9 +60,9 @@ spec:
           \ Table without creating a pool, the operator creates one named `default`."
         properties:
           spec:
-            description: "The desired state of the pool. `zones`, `replicationGroups`,\
-              \ `region` and `storage.storageClassName` are immutable after the pool\
-              \ has bootstrapped, which is when `status.poolID` appears."
+            description: "The desired state of the pool. `replicationGroups` and `region`\
+              \ are immutable after the pool has bootstrapped, which is when `status.poolID`\
+              \ appears."
             properties:
               accelerator:
                 description: "Serves DynamoDB Accelerator (DAX) clients on port 8111,\
@@ -1773,8 +1773,9 @@ spec:
                     default: "10Gi"
                     description: "The size of each member's volume, such as `50Gi`.\
                       \ Increasing it expands the existing volumes, which requires\
-                      \ a StorageClass with `allowVolumeExpansion`. Volumes never\
-                      \ shrink, so decreasing it has no effect. Defaults to `10Gi`."
+                      \ a StorageClass with `allowVolumeExpansion`. Decreasing it\
+                      \ replaces the members one at a time, if their data fits. Defaults\
+                      \ to `10Gi`."
                     pattern: "^([0-9]+(\\.[0-9]+)?(Ki|Mi|Gi|Ti|Pi|Ei|k|M|G|T|P|E)|[0-9]{7,})$"
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -1783,8 +1784,8 @@ spec:
                       rule: "type(self) != int || self >= 1000000"
                   storageClassName:
                     description: "The StorageClass of the volumes. Defaults to the\
-                      \ cluster's default StorageClass. Immutable after the pool has\
-                      \ bootstrapped."
+                      \ cluster's default StorageClass. Changing it replaces the members\
+                      \ one at a time."
                     maxLength: 253
                     type: "string"
                   whenLost:
@@ -1930,7 +1931,8 @@ spec:
                 description: "The 1, 3 or 5 zones (failure domains) of the pool. Each\
                   \ zone stores one complete copy of the data. A pool with three zones\
                   \ tolerates the loss of one, and a pool with five zones the loss\
-                  \ of two. Immutable after the pool has bootstrapped."
+                  \ of two. When the list changes, the pool moves its data and keeps\
+                  \ serving."
                 items:
                   properties:
                     name:
@@ -2293,6 +2295,94 @@ spec:
                 description: "The desired number of members in all zones together."
                 format: "int32"
                 type: "integer"
+              membership:
+                description: "The pool's present zones and volumes, and the progress\
+                  \ of a change to them."
+                properties:
+                  message:
+                    description: "What the change is doing or waiting for. Absent\
+                      \ if there is no change."
+                    type: "string"
+                  nextZones:
+                    description: "The zones to which the pool is changing."
+                    items:
+                      properties:
+                        name:
+                          description: "The name of the zone, a DNS label. It is part\
+                            \ of the pod names, `<pool>-<zone>-<cell>`."
+                          maxLength: 40
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                          type: "string"
+                        nodeSelector:
+                          additionalProperties:
+                            maxLength: 63
+                            type: "string"
+                          description: "The labels of the nodes in this zone. Defaults\
+                            \ to `topology.kubernetes.io/zone=<name>`."
+                          maxProperties: 16
+                          type: "object"
+                      required:
+                      - "name"
+                      type: "object"
+                    type: "array"
+                  replacing:
+                    description: "The pod that is being replaced while a stand-in\
+                      \ holds its replicas."
+                    type: "string"
+                  requests:
+                    description: "The entries of the annotation `tepui.dev/replace-members`."
+                    items:
+                      properties:
+                        claimUID:
+                          description: "The UID of the PVC to replace."
+                          type: "string"
+                        entry:
+                          description: "The name of a pod, optionally followed by\
+                            \ `@` and any word."
+                          type: "string"
+                        finished:
+                          description: "Whether the member has become ready on a new\
+                            \ volume."
+                          type: "boolean"
+                      type: "object"
+                    type: "array"
+                  size:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "The last `spec.storage.size` that has taken effect."
+                    x-kubernetes-int-or-string: true
+                  storageClassName:
+                    description: "The last `spec.storage.storageClassName` that has\
+                      \ taken effect. Absent during a change of the class."
+                    type: "string"
+                  zones:
+                    description: "The zones that hold the data. They become `spec.zones`\
+                      \ when a change has finished."
+                    items:
+                      properties:
+                        name:
+                          description: "The name of the zone, a DNS label. It is part\
+                            \ of the pod names, `<pool>-<zone>-<cell>`."
+                          maxLength: 40
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                          type: "string"
+                        nodeSelector:
+                          additionalProperties:
+                            maxLength: 63
+                            type: "string"
+                          description: "The labels of the nodes in this zone. Defaults\
+                            \ to `topology.kubernetes.io/zone=<name>`."
+                          maxProperties: 16
+                          type: "object"
+                      required:
+                      - "name"
+                      type: "object"
+                    maxItems: 5
+                    type: "array"
+                type: "object"
               observedGeneration:
                 description: "The `metadata.generation` that this status describes.\
                   \ It is -1 until the first reconciliation."
@@ -2344,8 +2434,8 @@ spec:
                 type: "array"
               poolID:
                 description: "The unique ID with which the members bootstrap the pool.\
-                  \ Once it is set, `zones`, `replicationGroups`, `region` and `storage.storageClassName`\
-                  \ in the spec are immutable."
+                  \ Once it is set, `replicationGroups` and `region` in the spec are\
+                  \ immutable."
                 type: "string"
               quorumLoss:
                 description: "The lost members, and the writes that a forced recovery\
@@ -2547,11 +2637,17 @@ spec:
           rule: "self.spec.zones.all(z, size(self.metadata.name) + size(z.name) <=\
             \ 50)"
         - fieldPath: ".spec.zones"
-          message: "zones is immutable after the pool has bootstrapped: zones cannot\
-            \ be added, removed, changed or reordered. Restore the previous list,\
-            \ or create a new pool"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || self.spec.zones\
-            \ == oldSelf.spec.zones"
+          message: "zones cannot change while the pool bootstraps. Retry when status.membership\
+            \ appears"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || has(oldSelf.status.membership)\
+            \ || self.spec.zones == oldSelf.spec.zones"
+        - fieldPath: ".spec.zones"
+          message: "The nodeSelector of a zone that holds data cannot change. Give\
+            \ the zone a new name, and the pool moves its data there"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || !has(oldSelf.status.membership)\
+            \ || self.spec.zones == oldSelf.spec.zones || self.spec.zones.all(z, oldSelf.status.membership.zones.all(o,\
+            \ o.name != z.name || has(o.nodeSelector) == has(z.nodeSelector) && (!has(z.nodeSelector)\
+            \ || o.nodeSelector == z.nodeSelector)))"
         - fieldPath: ".spec.replicationGroups"
           message: "replicationGroups is immutable after the pool has bootstrapped:\
             \ it sets only the initial number of groups. Remove the field, or set\
@@ -2567,12 +2663,12 @@ spec:
           rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || self.spec.region\
             \ == oldSelf.spec.region"
         - fieldPath: ".spec.storage.storageClassName"
-          message: "storageClassName is immutable after the pool has bootstrapped:\
-            \ volumes cannot move to another StorageClass. Restore the previous value,\
-            \ or create a new pool"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || has(self.spec.storage.storageClassName)\
-            \ == has(oldSelf.spec.storage.storageClassName) && (!has(self.spec.storage.storageClassName)\
-            \ || self.spec.storage.storageClassName == oldSelf.spec.storage.storageClassName)"
+          message: "storageClassName cannot change while the pool bootstraps. Retry\
+            \ when status.membership appears"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || has(oldSelf.status.membership)\
+            \ || has(self.spec.storage.storageClassName) == has(oldSelf.spec.storage.storageClassName)\
+            \ && (!has(self.spec.storage.storageClassName) || self.spec.storage.storageClassName\
+            \ == oldSelf.spec.storage.storageClassName)"
         - fieldPath: ".spec"
           message: "encryption cannot be removed after the pool has bootstrapped:\
             \ the members need the keys to read their files. For unencrypted data,\

@@ -1,4 +1,4 @@
-# expect: storageClassName is immutable after the pool has bootstrapped
+# expect: storageClassName cannot change while the pool bootstraps
 apiVersion: tepui.dev/v1alpha1
 kind: StoragePool
 metadata:

@@ -1,4 +1,4 @@
-# expect: zones is immutable after the pool has bootstrapped
+# expect: zones cannot change while the pool bootstraps
 apiVersion: tepui.dev/v1alpha1
 kind: StoragePool
 metadata:

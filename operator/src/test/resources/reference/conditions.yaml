@@ -136,6 +136,14 @@ reasons:
     StoragePool: Stalled=True
     action: Check that the storage class allows volume expansion and that the namespace has enough quota.
     see: disks.md#volume-expansion
+  ChangingMembers:
+    StoragePool: Reconciling=True
+    action: Wait, or resolve what the message names. To cancel, revert the change.
+    see: pools.md#zone-and-volume-changes
+  ChangeBlocked:
+    StoragePool: Stalled=True
+    action: Follow the message, or revert the change.
+    see: pools.md#zone-and-volume-changes
   VolumesAlmostFull:
     StoragePool: StorageLow=True
     action: Increase `spec.storage.size`, or delete items.

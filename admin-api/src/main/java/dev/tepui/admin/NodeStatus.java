@@ -247,12 +247,23 @@ public record NodeStatus(
      * @param left the number of groups that are moving or still have to move or split; null if not reported
      * @param groups the groups' locations, by group number
      * @param split the planned split; null if there is none
+     * @param change the change that leads to {@code members}; null if there is none
      */
-    public record Placement(long version, String members, int cells, Integer left, List<Place> groups, Split split) {
+    public record Placement(
+            long version,
+            String members,
+            int cells,
+            Integer left,
+            List<Place> groups,
+            Split split,
+            MemberChange change) {
         public Placement {
             groups = groups == null ? List.of() : List.copyOf(groups);
         }
     }
+
+    /** A change of zones, or the replacement of a member. {@code former} is the previous member list. */
+    public record MemberChange(String former, int groupsLeft) {}
 
     /** A split of a group, whose child begins at {@code firstHash}. */
     public record Split(int group, int firstHash) {}

@@ -25,6 +25,12 @@ formed: true
 groupsWithLeader: 3
 initialReplicationGroups: 3
 members: 3
+membership:
+  size: 10Gi
+  zones:
+  - name: a
+  - name: b
+  - name: c
 observedGeneration: 2
 poolID: pool-uid
 replicationGroups: 3

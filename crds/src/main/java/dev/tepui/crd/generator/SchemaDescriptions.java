@@ -34,8 +34,8 @@ final class SchemaDescriptions {
                         "A StoragePool is a set of storage nodes, its members, that serves the tables of a namespace"
                                 + " behind one DynamoDB endpoint. If you apply a Table without creating a pool, the"
                                 + " operator creates one named `default`.",
-                        "The desired state of the pool. `zones`, `replicationGroups`, `region` and"
-                                + " `storage.storageClassName` are immutable after the pool has bootstrapped, which is"
+                        "The desired state of the pool. `replicationGroups` and `region`"
+                                + " are immutable after the pool has bootstrapped, which is"
                                 + " when `status.poolID` appears.");
             case "Backup" ->
                 describeKind(

@@ -83,6 +83,7 @@ final class StoragePoolSchema {
         at(root, "spec.resources").setDefault(defaultResources());
         at(root, "spec.zones").setMinItems(1L);
         at(root, "spec.zones").setMaxItems(5L);
+        at(root, "status.membership.zones").setMaxItems(5L);
     }
 
     /** Quantities may also be numbers, to which a pattern does not apply. */
@@ -155,12 +156,21 @@ final class StoragePoolSchema {
     private static void fieldsOfAFormedPool(JSONSchemaProps root) {
         at(root, "spec.storage.storageClassName").setMaxLength(253L);
         String open = "!has(oldSelf.status) || !has(oldSelf.status.poolID) || ";
+        // The operator must have recorded what it changes from.
+        String recorded = open + "has(oldSelf.status.membership) || ";
         addRules(
                 root,
                 rule(
-                                open + "self.spec.zones == oldSelf.spec.zones",
-                                "zones is immutable after the pool has bootstrapped: zones cannot be added, removed,"
-                                        + " changed or reordered. Restore the previous list, or create a new pool")
+                                recorded + "self.spec.zones == oldSelf.spec.zones",
+                                "zones cannot change while the pool bootstraps. Retry when status.membership appears")
+                        .pointingAt("spec.zones"),
+                rule(
+                                open + "!has(oldSelf.status.membership) || self.spec.zones == oldSelf.spec.zones"
+                                        + " || self.spec.zones.all(z, oldSelf.status.membership.zones.all(o,"
+                                        + " o.name != z.name || has(o.nodeSelector) == has(z.nodeSelector)"
+                                        + " && (!has(z.nodeSelector) || o.nodeSelector == z.nodeSelector)))",
+                                "The nodeSelector of a zone that holds data cannot change. Give the zone a new name,"
+                                        + " and the pool moves its data there")
                         .pointingAt("spec.zones"),
                 rule(
                                 open + GROUPS_STAY,
@@ -174,14 +184,13 @@ final class StoragePoolSchema {
                                         + " table. Restore the previous value, or create a new pool")
                         .pointingAt("spec.region"),
                 rule(
-                                open
-                                        + "has(self.spec.storage.storageClassName)"
+                                recorded + "has(self.spec.storage.storageClassName)"
                                         + " == has(oldSelf.spec.storage.storageClassName)"
                                         + " && (!has(self.spec.storage.storageClassName)"
                                         + " || self.spec.storage.storageClassName"
                                         + " == oldSelf.spec.storage.storageClassName)",
-                                "storageClassName is immutable after the pool has bootstrapped: volumes cannot move"
-                                        + " to another StorageClass. Restore the previous value, or create a new pool")
+                                "storageClassName cannot change while the pool bootstraps. Retry when"
+                                        + " status.membership appears")
                         .pointingAt("spec.storage.storageClassName"));
     }
 }

@@ -12,12 +12,12 @@ import io.fabric8.kubernetes.api.model.Quantity;
 public record PoolStorage(
         @Default(DEFAULT_SIZE)
         @JsonPropertyDescription("The size of each member's volume, such as `50Gi`. Increasing it expands the"
-                + " existing volumes, which requires a StorageClass with `allowVolumeExpansion`. Volumes"
-                + " never shrink, so decreasing it has no effect. Defaults to `10Gi`.")
+                + " existing volumes, which requires a StorageClass with `allowVolumeExpansion`. Decreasing"
+                + " it replaces the members one at a time, if their data fits. Defaults to `10Gi`.")
         Quantity size,
 
         @JsonPropertyDescription("The StorageClass of the volumes. Defaults to the cluster's default StorageClass."
-                + " Immutable after the pool has bootstrapped.")
+                + " Changing it replaces the members one at a time.")
         String storageClassName,
 
         @Default(RETAIN)

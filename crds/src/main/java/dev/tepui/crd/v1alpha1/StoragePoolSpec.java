@@ -28,7 +28,7 @@ public final class StoragePoolSpec {
     @Required
     @JsonPropertyDescription("The 1, 3 or 5 zones (failure domains) of the pool. Each zone stores one complete copy"
             + " of the data. A pool with three zones tolerates the loss of one, and a pool with five zones"
-            + " the loss of two. Immutable after the pool has bootstrapped.")
+            + " the loss of two. When the list changes, the pool moves its data and keeps serving.")
     private List<PoolZone> zones;
 
     @Default("1")

@@ -56,8 +56,8 @@ public final class StoragePoolStatus {
             "The `metadata.generation` that this status describes. It is -1 until the first reconciliation.")
     private Long observedGeneration;
 
-    @JsonPropertyDescription("The unique ID with which the members bootstrap the pool. Once it is set, `zones`,"
-            + " `replicationGroups`, `region` and `storage.storageClassName` in the spec are immutable.")
+    @JsonPropertyDescription("The unique ID with which the members bootstrap the pool. Once it is set,"
+            + " `replicationGroups` and `region` in the spec are immutable.")
     private String poolID;
 
     @JsonPropertyDescription("The state of each peer region. Absent if the pool has no peers.")
@@ -75,6 +75,9 @@ public final class StoragePoolStatus {
 
     @JsonPropertyDescription("The progress of rebalancing. Absent if no replication group has to move.")
     private PoolScalingStatus scaling;
+
+    @JsonPropertyDescription("The pool's present zones and volumes, and the progress of a change to them.")
+    private PoolMembership membership;
 
     @JsonPropertyDescription("The lost members, and the writes that a forced recovery may lose. Absent while all"
             + " replication groups have quorum.")
@@ -169,6 +172,14 @@ public final class StoragePoolStatus {
 
     public void setRecoveryEpoch(Long recoveryEpoch) {
         this.recoveryEpoch = recoveryEpoch;
+    }
+
+    public PoolMembership getMembership() {
+        return membership;
+    }
+
+    public void setMembership(PoolMembership membership) {
+        this.membership = membership;
     }
 
     public PoolScalingStatus getScaling() {

@@ -59,8 +59,8 @@ class CorrectedPoolProcessTest {
                             .at("/spec/volumeClaimTemplates/0/spec/storageClassName")
                             .asText())
                     .isEqualTo("fast");
-            assertThatThrownBy(() -> api.mergePatch(POOL, "{\"spec\":{\"storage\":{\"storageClassName\":\"slow\"}}}"))
-                    .hasMessageContaining("storageClassName is immutable after the pool has bootstrapped");
+            assertThatThrownBy(() -> api.mergePatch(POOL, "{\"spec\":{\"region\":\"eu-north-1\"}}"))
+                    .hasMessageContaining("region is immutable after the pool has bootstrapped");
         }
     }
 

@@ -25,7 +25,7 @@ final class MountedFileRefresher {
         PoolNames names = PoolNames.of(pool);
         String patch = "{\"metadata\":{\"annotations\":{\"" + Annotations.FILES_REFRESHED_AT + "\":\"" + now + "\"}}}";
         for (Member member : Member.of(pool)) {
-            String pod = names.pod(member.zone(), member.cell());
+            String pod = member.pod();
             try {
                 client.pods()
                         .inNamespace(names.namespace())

@@ -112,6 +112,7 @@ public final class PoolApplier {
         }
         plan.stalledPods().forEach(pod -> replace(pod, PoolNames.of(observed.pool()), context.getClient()));
         observed.access().ifPresent(members -> pushSettings(plan, members));
+        new MemberChangeApplier(nodes, observed, context).perform(plan.change().step());
         plan.recovery()
                 .plan()
                 .ifPresent(confirmed -> recover(confirmed, plan.recovery().recipients(), observed));
@@ -299,7 +300,7 @@ public final class PoolApplier {
     }
 
     /** Logs the result. A failed call is retried by the next reconcile. */
-    private static void logResult(PoolAccess access, String setting, NodeResponse<?> response) {
+    static void logResult(PoolAccess access, String setting, NodeResponse<?> response) {
         if (response instanceof NodeResponse.Ok<?>) {
             LOG.infof("updated a pool setting pool=%s members=%s setting=%s", access.pool(), access.hosts(), setting);
         } else {

@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.PoolNetworkPolicy;
 import dev.tepui.crd.v1alpha1.PoolPeer;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * @param adminSecret the admin Secret without its token
  * @param shared the ConfigMap, Services and NetworkPolicy, in dependency order
  * @param disruptionBudget empty if there should be none
- * @param statefulSets one per zone, in the order of the spec; empty while the pods of a new pool could not run
+ * @param statefulSets one per running zone; empty while the pods of a new pool could not run
  * @param tls the desired TLS state
  * @param problems the reasons why pods could not run as specified; existing pods then keep their template
  */
@@ -55,7 +56,7 @@ public record DesiredPool(
         boolean podsStay = !problems.isEmpty() && !existing.isEmpty();
         PodSettings settings =
                 podsStay ? wanted.withResourcesOf(existing.values().iterator().next()) : wanted;
-        List<StatefulSet> statefulSets = pool.getSpec().getZones().stream()
+        List<StatefulSet> statefulSets = PoolShape.of(pool).runningZones().stream()
                 .filter(zone -> problems.isEmpty() || podsStay)
                 .map(zone -> {
                     Optional<StatefulSet> found = existing(pool, zone.name(), existing);

@@ -6,7 +6,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The fields of a pool that are immutable after bootstrap. The StoragePool schema then rejects changes to them. */
+/** The fields of a pool that its StatefulSets and volumes cannot follow in place. */
 public final class ImmutableFields {
     private ImmutableFields() {}
 

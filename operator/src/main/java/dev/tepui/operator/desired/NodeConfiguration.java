@@ -5,6 +5,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.InitialGroupCount;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.naming.Ports;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -26,6 +27,7 @@ final class NodeConfiguration {
     private static final String RECOVERY_EPOCH = "TEPUI_RECOVERY_EPOCH";
     private static final String RECOVERY_POOL_ID = "TEPUI_RECOVERY_POOL_ID";
     private static final String MEMBERS = "TEPUI_MEMBERS";
+    private static final String NEXT_MEMBERS = "TEPUI_NEXT_MEMBERS";
     private static final String LAMBDA_PORT = "TEPUI_PORT_LAMBDA";
 
     private NodeConfiguration() {}
@@ -46,6 +48,7 @@ final class NodeConfiguration {
     static String fingerprint(StoragePool pool, PodSettings settings, NodeDefaults defaults) {
         Map<String, String> environment = environment(pool, settings, defaults);
         environment.remove(MEMBERS);
+        environment.remove(NEXT_MEMBERS);
         environment.remove(RECOVERY_EPOCH);
         environment.remove(RECOVERY_POOL_ID);
         environment.remove(LAMBDA_PORT);
@@ -57,7 +60,11 @@ final class NodeConfiguration {
         Map<String, String> environment = new TreeMap<>();
         environment.put("TEPUI_POOL", names.name());
         environment.put("TEPUI_REGION", pool.getSpec().getRegion());
-        environment.put(MEMBERS, Member.list(Member.of(pool)));
+        PoolShape shape = PoolShape.of(pool);
+        environment.put(MEMBERS, Member.list(shape.members()));
+        if (shape.isChanging()) {
+            environment.put(NEXT_MEMBERS, Member.list(shape.nextMembers()));
+        }
         environment.put("TEPUI_GROUPS", String.valueOf(InitialGroupCount.of(pool)));
         StoragePoolStatus status = pool.getStatus();
         if (status != null && status.getRecoveryEpoch() != null) {

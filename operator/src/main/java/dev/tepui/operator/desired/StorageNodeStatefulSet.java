@@ -1,16 +1,19 @@
 package dev.tepui.operator.desired;
 
 import dev.tepui.crd.v1alpha1.PoolStorage;
+import dev.tepui.crd.v1alpha1.PoolStorageStatus;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
@@ -63,7 +66,7 @@ final class StorageNodeStatefulSet {
                 .withMatchLabels(Labels.selectorOfZone(names, zone.name()))
                 .endSelector()
                 .withTemplate(template)
-                .withVolumeClaimTemplates(claims(pool, zone, existing))
+                .withVolumeClaimTemplates(claims(pool, zone.name(), existing))
                 .endSpec()
                 .build();
     }
@@ -95,30 +98,38 @@ final class StorageNodeStatefulSet {
         return metadata;
     }
 
-    private static List<PersistentVolumeClaim> claims(StoragePool pool, PoolZone zone, Optional<StatefulSet> existing) {
+    static List<PersistentVolumeClaim> claims(StoragePool pool, String zone, Optional<StatefulSet> existing) {
         return existing.map(found -> found.getSpec().getVolumeClaimTemplates())
                 .filter(templates -> !templates.isEmpty())
                 .orElseGet(() -> List.of(claim(pool, zone)));
     }
 
     /** Spells out the server's defaults, because claim templates are compared as a whole. */
-    private static PersistentVolumeClaim claim(StoragePool pool, PoolZone zone) {
+    private static PersistentVolumeClaim claim(StoragePool pool, String zone) {
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName(PoolNames.DATA_VOLUME)
-                .withLabels(Labels.ofZone(PoolNames.of(pool), zone.name()))
+                .withLabels(Labels.ofZone(PoolNames.of(pool), zone))
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
                 .withStorageClassName(pool.getSpec().getStorage().storageClassName())
                 .withVolumeMode("Filesystem")
                 .withNewResources()
-                .addToRequests("storage", pool.getSpec().getStorage().size())
+                .addToRequests("storage", size(pool))
                 .endResources()
                 .endSpec()
                 .withNewStatus()
                 .withPhase("Pending")
                 .endStatus()
                 .build();
+    }
+
+    /** A new volume must hold the data of volumes that have been expanded. */
+    private static Quantity size(StoragePool pool) {
+        return PoolShape.recorded(pool)
+                .map(bootstrapped -> pool.getStatus().getStorage())
+                .map(PoolStorageStatus::size)
+                .orElse(pool.getSpec().getStorage().size());
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Annotations that the operator reads and writes. */
 public final class Annotations {
@@ -34,6 +35,12 @@ public final class Annotations {
 
     /** On a StoragePool: the comma-separated tokens of the poison entries that an administrator rejects. */
     public static final String REJECT_ENTRIES = "tepui.dev/reject-entries";
+
+    /** On a StoragePool: the comma-separated pods that get a new volume, once for each entry. */
+    public static final String REPLACE_MEMBERS = "tepui.dev/replace-members";
+
+    /** On a StoragePool: the number of copies to which a change may reduce the data. */
+    public static final String CONFIRM_COPIES = "tepui.dev/confirm-copies";
 
     /** On a StoragePool: each new value, usually a timestamp, requests a verification of all data. */
     public static final String VERIFICATION_REQUESTED_AT = "tepui.dev/verification-requested-at";
@@ -160,8 +167,24 @@ public final class Annotations {
 
     /** The tokens in {@link #REJECT_ENTRIES}. */
     public static List<String> rejectedEntries(HasMetadata resource) {
-        String tokens = all(resource).get(REJECT_ENTRIES);
-        return tokens == null ? List.of() : List.of(tokens.strip().split("[,\\s]+"));
+        return list(resource, REJECT_ENTRIES);
+    }
+
+    /** The entries of {@link #REPLACE_MEMBERS}. */
+    public static List<String> replacedMembers(HasMetadata resource) {
+        return list(resource, REPLACE_MEMBERS);
+    }
+
+    private static List<String> list(HasMetadata resource, String key) {
+        return Stream.of(all(resource).getOrDefault(key, "").split("[,\\s]+"))
+                .filter(entry -> !entry.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether {@link #CONFIRM_COPIES} is exactly this number, so that an old confirmation allows no other change. */
+    public static boolean confirmsCopies(HasMetadata resource, int copies) {
+        return Integer.toString(copies).equals(all(resource).get(CONFIRM_COPIES));
     }
 
     /** Whether the deletion policy keeps the underlying object when the resource is deleted. */

@@ -1,11 +1,9 @@
 package dev.tepui.operator.naming;
 
 import dev.tepui.crd.v1alpha1.PoolVersionStatus;
-import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,7 +13,7 @@ import java.util.stream.Stream;
  * One member of a pool: the storage node of one cell in one zone.
  *
  * @param zone the name of the zone
- * @param cell the index within the zone, equal to the pod's ordinal
+ * @param cell the index within the zone, equal to the pod's ordinal unless it is a stand-in
  * @param host the host name at which other members and the operator reach it
  */
 public record Member(String zone, int cell, String host) {
@@ -40,9 +38,21 @@ public record Member(String zone, int cell, String host) {
     /** The first pool version with Lambda and Kafka sinks, external credentials and live migration. */
     private static final int INTEGRATIONS = 12;
 
+    /** The first pool version whose zones and members can change. */
+    private static final int MEMBER_CHANGES = 14;
+
+    public String pod() {
+        return podOf(host);
+    }
+
+    /** The name of the member's PVC. */
+    public String claim() {
+        return PoolNames.DATA_VOLUME + "-" + pod();
+    }
+
     /** The host names of the running members, in zone-major order. */
     public static List<String> hosts(StoragePool pool) {
-        return of(pool, cells(pool)).stream().map(Member::host).toList();
+        return of(pool).stream().map(Member::host).toList();
     }
 
     /** The name of the pod that has a host name. */
@@ -50,21 +60,14 @@ public record Member(String zone, int cell, String host) {
         return host.split("\\.")[0];
     }
 
-    /** The members that run, in zone-major order. */
+    /** The members that run, in zone-major order. Those that a change adds come last. */
     public static List<Member> of(StoragePool pool) {
-        return of(pool, cells(pool));
+        return PoolShape.of(pool).runningMembers();
     }
 
-    /** The members of the given number of cells, in zone-major order. Nodes derive the cells from this order. */
+    /** The members that would run with the given number of cells. */
     public static List<Member> of(StoragePool pool, int cells) {
-        PoolNames names = PoolNames.of(pool);
-        List<Member> members = new ArrayList<>();
-        for (PoolZone zone : pool.getSpec().getZones()) {
-            for (int cell = 0; cell < cells; cell++) {
-                members.add(new Member(zone.name(), cell, names.host(zone.name(), cell)));
-            }
-        }
-        return members;
+        return PoolShape.of(pool).withCells(cells).runningMembers();
     }
 
     /**
@@ -121,6 +124,11 @@ public record Member(String zone, int cell, String host) {
         return haveVersion(pool, INTEGRATIONS);
     }
 
+    /** Whether all members support changes of zones and the replacement of members. */
+    public static boolean supportChanges(StoragePool pool) {
+        return haveVersion(pool, MEMBER_CHANGES);
+    }
+
     private static boolean haveVersion(StoragePool pool, int since) {
         return Optional.ofNullable(pool.getStatus())
                 .map(StoragePoolStatus::getVersion)
@@ -144,6 +152,13 @@ public record Member(String zone, int cell, String host) {
         return Stream.of(list.split(","))
                 .map(member -> member.split("/")[0])
                 .distinct()
+                .toList();
+    }
+
+    /** The hosts of a {@link #list}, in order. */
+    public static List<String> hostsIn(String list) {
+        return Stream.of(list.split(","))
+                .map(member -> member.substring(member.indexOf('/') + 1))
                 .toList();
     }
 

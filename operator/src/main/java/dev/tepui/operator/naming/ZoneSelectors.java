@@ -17,7 +17,7 @@ public final class ZoneSelectors {
 
     /** Whether one node can belong to two zones of the pool. */
     public static boolean overlap(StoragePool pool) {
-        List<PoolZone> zones = pool.getSpec().getZones();
+        List<PoolZone> zones = PoolShape.of(pool).runningZones();
         return zones.stream()
                 .anyMatch(one -> zones.stream().anyMatch(other -> !one.equals(other) && agree(of(one), of(other))));
     }

@@ -2,7 +2,6 @@ package dev.tepui.operator.observe;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
@@ -38,10 +37,9 @@ final class LostVolumes {
             Map<String, Pod> pods,
             Map<String, PersistentVolumeClaim> claims,
             KubernetesClient client) {
-        PoolNames names = PoolNames.of(pool);
         return Member.of(pool).stream()
                 .filter(member -> pods.containsKey(member.host()) && waits(pods.get(member.host())))
-                .flatMap(member -> Optional.ofNullable(claims.get(names.dataClaim(member.zone(), member.cell())))
+                .flatMap(member -> Optional.ofNullable(claims.get(member.claim()))
                         .flatMap(claim -> find(member.host(), pods.get(member.host()), claim, client))
                         .stream())
                 .toList();

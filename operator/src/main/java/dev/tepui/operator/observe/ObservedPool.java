@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of a pool as observed at the start of a reconcile.
@@ -193,6 +194,30 @@ public record ObservedPool(
                 .map(NodeStatus::placement)
                 .filter(placement -> placement != null && placement.version() > 0)
                 .max(Comparator.comparingLong(NodeStatus.Placement::version));
+    }
+
+    /** The hosts in the placement, including those that are leaving it. */
+    public Set<String> placedHosts() {
+        return placement().stream()
+                .flatMap(placed -> Stream.concat(
+                        Stream.of(placed.members()),
+                        Stream.ofNullable(placed.change()).map(NodeStatus.MemberChange::former)))
+                .flatMap(list -> Member.hostsIn(list).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a member runs outside the known placement, so that no group depends on it. */
+    public boolean isUnplaced(String host) {
+        return placement().isPresent() && !placedHosts().contains(host);
+    }
+
+    /** The hosts of each group's voters, as its leader reports them. */
+    public List<List<String>> votersOfGroups() {
+        return statuses().stream()
+                .flatMap(member -> member.groups().stream())
+                .filter(NodeStatus.Group::isLeader)
+                .map(NodeStatus.Group::voterHosts)
+                .toList();
     }
 
     /** The number of replication groups; the last known number while no member reports it. */

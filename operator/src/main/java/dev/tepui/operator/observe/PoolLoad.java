@@ -5,6 +5,7 @@ import dev.tepui.admin.NodeStatus.Load;
 import dev.tepui.admin.NodeStatus.Place;
 import dev.tepui.admin.NodeStatus.Placement;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -43,9 +44,10 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
         List<NodeStatus> members = observed.statuses();
         boolean reported =
                 observed.allResponded() && members.stream().allMatch(member -> member.ready() && member.load() != null);
-        boolean moving = observed.placement()
-                .filter(placement -> isMoving(placement, cells))
-                .isPresent();
+        boolean moving = PoolShape.of(observed.pool()).isChanging()
+                || observed.placement()
+                        .filter(placement -> isMoving(placement, cells))
+                        .isPresent();
         return new PoolLoad(now, cells, moving, reported ? shares(members) : null);
     }
 

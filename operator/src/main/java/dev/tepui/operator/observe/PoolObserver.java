@@ -8,6 +8,7 @@ import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.naming.ZoneSelectors;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -75,8 +76,8 @@ public final class PoolObserver {
         boolean budget =
                 !context.getSecondaryResources(PodDisruptionBudget.class).isEmpty();
         Optional<PoolAccess> access = tokens.access(pool);
-        // Without a StatefulSet there is no member to poll, and hibernated members do not respond.
-        boolean none = statefulSets.isEmpty() || Member.areHibernated(pool);
+        // Members keep running while their StatefulSet is recreated. Hibernated members do not respond.
+        boolean none = statefulSets.isEmpty() && !Member.areBootstrapped(pool) || Member.areHibernated(pool);
         Map<String, NodeResponse<NodeStatus>> members =
                 none ? Map.of() : access.map(nodes::statuses).orElse(Map.of());
         Map<Member, Pod> pods = none ? Map.of() : podsOf(pool, members, statefulSets, context.getClient());
@@ -87,13 +88,14 @@ public final class PoolObserver {
         return pool.getSpec().getAutoscaling() == null ? observed : observed.with(loads.of(observed));
     }
 
-    /** Reads the Kubernetes API, so it only reads the pods that show a sign of a problem or may share a node. */
+    /** Reads the Kubernetes API, so outside a change it reads only pods that may have a problem or share a node. */
     private static Map<Member, Pod> podsOf(
             StoragePool pool,
             Map<String, NodeResponse<NodeStatus>> members,
             Map<String, StatefulSet> statefulSets,
             KubernetesClient client) {
         PoolNames names = PoolNames.of(pool);
+        boolean needsAllPods = ZoneSelectors.overlap(pool) || PoolShape.of(pool).isChanging();
         Map<Member, Pod> pods = new LinkedHashMap<>();
         for (Member member : Member.of(pool)) {
             StatefulSet zone = statefulSets.get(names.statefulSet(member.zone()));
@@ -101,10 +103,10 @@ public final class PoolObserver {
                     || ObservedPool.needsRepair(members.get(member.host()))
                     || mayRunRevertedTemplate(zone)
                     || mayBeStalled(zone)
-                    || ZoneSelectors.overlap(pool)) {
+                    || needsAllPods) {
                 Pod pod = client.pods()
                         .inNamespace(names.namespace())
-                        .withName(names.pod(member.zone(), member.cell()))
+                        .withName(member.pod())
                         .get();
                 if (pod != null) {
                     pods.put(member, pod);
@@ -138,10 +140,7 @@ public final class PoolObserver {
     }
 
     private static Map<String, PersistentVolumeClaim> claims(StoragePool pool, Context<StoragePool> context) {
-        PoolNames names = PoolNames.of(pool);
-        Set<String> wanted = Member.of(pool).stream()
-                .map(member -> names.dataClaim(member.zone(), member.cell()))
-                .collect(Collectors.toSet());
+        Set<String> wanted = Member.of(pool).stream().map(Member::claim).collect(Collectors.toSet());
         return context.getSecondaryResourcesAsStream(PersistentVolumeClaim.class)
                 .filter(claim -> wanted.contains(claim.getMetadata().getName()))
                 .collect(Collectors.toMap(

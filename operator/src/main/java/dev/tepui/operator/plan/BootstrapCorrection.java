@@ -102,7 +102,7 @@ public sealed interface BootstrapCorrection {
                 .toList();
         List<PersistentVolumeClaim> left = Member.of(observed.pool()).stream()
                 .filter(member -> !sets.contains(names.statefulSet(member.zone())))
-                .map(member -> observed.claims().get(names.dataClaim(member.zone(), member.cell())))
+                .map(member -> observed.claims().get(member.claim()))
                 .filter(Objects::nonNull)
                 .toList();
         String wanted = observed.pool().getSpec().getStorage().storageClassName();

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  *   <li>A minority of any cell that is bootstrapped under this resource's own UID and has no leader indicates an
  *       interrupted bootstrap, which is completed with the same ID. A minority with a different ID is the remainder of
  *       a pool that lost its majority, and must never be overwritten by a bootstrap.
- *   <li>Data of a pool with other zones is not adopted, because that would make the wrong zones immutable.
+ *   <li>Data of a pool with other zones is not adopted, because the members of those zones would not run.
  * </ol>
  */
 public sealed interface BootstrapPlan {

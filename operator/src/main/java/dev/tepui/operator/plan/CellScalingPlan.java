@@ -5,15 +5,15 @@ import dev.tepui.admin.NodeStatus.Placement;
 import dev.tepui.admin.PoolMembers;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,12 +30,13 @@ import java.util.stream.IntStream;
  *
  * <p>Each step is derived from the nodes' reports, so a new operator resumes where another stopped, and a spec change
  * during scaling only changes the target. Nothing happens until the nodes have stored a placement. Until then they use
- * the member list from their startup, which must not change.
+ * the member list from their startup, which must not change. Scaling also waits for a {@link MemberChangePlan}.
  *
  * @param cells the number of cells whose members should run
  * @param memberUpdate the member list to send to the pool; empty if it is up to date
  * @param groupsLeft the number of groups that are moving or still have to move or split
- * @param known the hosts of the members that the pool knows; empty until it reports them
+ * @param known the hosts of the members that the pool knows, without those that join or leave it; empty until it
+ *     reports them
  */
 public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int groupsLeft, Set<String> known) {
 
@@ -51,21 +52,21 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
             return new CellScalingPlan(running, Optional.empty(), 0, Set.of());
         }
         Placement placement = known.get();
-        int members = cellsOf(pool, placement);
+        Set<String> hosts = new HashSet<>(Member.hostsIn(placement.members()));
+        int members = hosts.size() / Member.zonesIn(placement.members()).size();
+        if (placement.change() != null) {
+            hosts.retainAll(Member.hostsIn(placement.change().former()));
+        }
+        if (placement.change() != null || PoolShape.of(pool).isChanging()) {
+            return new CellScalingPlan(members, Optional.empty(), 0, hosts);
+        }
         int left = groupsLeft(placement, Math.min(wanted, members));
-        return new CellScalingPlan(
-                Math.max(wanted, members), membersUpdate(observed, placement, members), left, hosts(placement));
-    }
-
-    private static Set<String> hosts(Placement placement) {
-        return Arrays.stream(placement.members().split(","))
-                .map(member -> member.substring(member.indexOf('/') + 1))
-                .collect(Collectors.toSet());
+        return new CellScalingPlan(Math.max(wanted, members), membersUpdate(observed, placement, members), left, hosts);
     }
 
     /** Whether the pool matches the spec, according to its reports. */
     public boolean isDone(StoragePool pool) {
-        int members = cells * pool.getSpec().getZones().size();
+        int members = cells * PoolShape.of(pool).zones().size();
         return groupsLeft == 0
                 && memberUpdate.isEmpty()
                 && cells == pool.getSpec().getCells()
@@ -75,10 +76,6 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
     /** Whether the pool reports its placement, and no group is moving or about to move. */
     boolean groupsStay() {
         return !known.isEmpty() && groupsLeft == 0 && memberUpdate.isEmpty();
-    }
-
-    private static int cellsOf(StoragePool pool, Placement placement) {
-        return placement.members().split(",").length / pool.getSpec().getZones().size();
     }
 
     private static Optional<PoolMembers> membersUpdate(ObservedPool observed, Placement placement, int members) {
@@ -104,7 +101,7 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
     }
 
     private static PoolMembers members(StoragePool pool, int cells, int used) {
-        return new PoolMembers(Member.list(Member.of(pool, cells)), used);
+        return new PoolMembers(Member.list(Member.of(pool, cells)), used, null);
     }
 
     /**

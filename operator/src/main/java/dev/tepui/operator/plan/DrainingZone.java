@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -34,12 +35,12 @@ final class DrainingZone {
     }
 
     private static Optional<String> find(ObservedPool observed, MemberStates members) {
-        List<String> zones = observed.pool().getSpec().getZones().stream()
+        List<String> zones = PoolShape.of(observed.pool()).zones().stream()
                 .map(PoolZone::name)
                 .filter(zone -> anyOf(
                         observed, zone, pod -> isUnschedulable(observed.pods().get(pod))))
                 .toList();
-        int others = observed.pool().getSpec().getZones().size() - 1;
+        int others = PoolShape.of(observed.pool()).zones().size() - 1;
         boolean othersAreMajority = others > (others + 1) / 2;
         return zones.size() == 1
                         && Member.cells(observed.pool()) > 1
@@ -56,7 +57,7 @@ final class DrainingZone {
     }
 
     private static boolean othersServe(ObservedPool observed, String emptying, MemberStates members) {
-        return observed.pool().getSpec().getZones().stream()
+        return PoolShape.of(observed.pool()).zones().stream()
                 .map(PoolZone::name)
                 .filter(zone -> !zone.equals(emptying))
                 .noneMatch(zone -> anyOf(observed, zone, pod -> !members.ready().contains(pod)));
@@ -73,7 +74,7 @@ final class DrainingZone {
     /** A budget that covers only the pods of the other zones, and allows no eviction. */
     private static PodDisruptionBudget excludingZone(PodDisruptionBudget usual, ObservedPool observed, String zone) {
         int members = Member.of(observed.pool()).size();
-        int zones = observed.pool().getSpec().getZones().size();
+        int zones = PoolShape.of(observed.pool()).zones().size();
         return new PodDisruptionBudgetBuilder(usual)
                 .editSpec()
                 .withMinAvailable(new IntOrString(members - members / zones))

@@ -2,7 +2,7 @@ package dev.tepui.operator.plan;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
@@ -38,9 +38,8 @@ record MemberStates(
 
     static MemberStates of(
             ObservedPool observed, BootstrapPlan formation, CellScalingPlan scaling, GroupOutages outages) {
-        PoolNames names = PoolNames.of(observed.pool());
-        Map<String, String> hosts = Member.of(observed.pool()).stream()
-                .collect(Collectors.toMap(member -> names.pod(member.zone(), member.cell()), Member::host));
+        Map<String, String> hosts =
+                Member.of(observed.pool()).stream().collect(Collectors.toMap(Member::pod, Member::host));
         Predicate<String> responses = pod -> observed.respondingHosts().contains(hosts.get(pod));
         Map<String, MemberPod> pods = observed.pods();
         List<String> damaged = observed.damagedMembers();
@@ -61,7 +60,7 @@ record MemberStates(
                         pods,
                         pod -> isStray(pods.get(pod), observed.statefulSets().get(zoneOf(pod)))),
                 formation.mayHoldData(),
-                scaling.groupsStay());
+                scaling.groupsStay() && !PoolShape.of(observed.pool()).isChanging());
     }
 
     private static Set<String> which(Map<String, ?> pods, Predicate<String> which) {

@@ -10,19 +10,24 @@ import dev.tepui.crd.v1alpha1.PoolTimeToLive;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
+import dev.tepui.operator.desired.StandIn;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The actions that the operator takes for a pool in one reconciliation.
@@ -43,6 +48,7 @@ import java.util.function.Function;
  * @param recovery the plan for quorum loss
  * @param poisonEntries the log entries that have stopped groups
  * @param scaling the number of members to run, and the member list to send to the pool
+ * @param change the plan for other zones and for the replacement of members
  * @param cells a new, load-based number of cells for the spec; empty if it is unchanged
  */
 public record PoolPlan(
@@ -62,6 +68,7 @@ public record PoolPlan(
         ForcedRecovery recovery,
         List<PoisonEntry> poisonEntries,
         CellScalingPlan scaling,
+        MemberChangePlan change,
         Optional<DesiredCells> cells) {
     private static final PoolQuotas NO_QUOTAS = new PoolQuotas(null, null);
 
@@ -75,16 +82,29 @@ public record PoolPlan(
         BootstrapPlan formation = BootstrapPlan.decide(observed);
         CellScalingPlan scaling = CellScalingPlan.decide(observed, formation);
         MemberStates members = MemberStates.of(observed, formation, scaling, outages);
-        Rollout rollout = Rollout.of(desired.statefulSets(), observed.statefulSets(), open, members);
+        VolumeSizePlan volumes = VolumeSizePlan.decide(observed);
+        MemberChangePlan change = new MemberChangePlanner(observed, scaling, volumes.size()).decide(formation);
+        ChangeSafety safety = new ChangeSafety(observed);
+        Set<String> unused = safety.unusedZones();
+        Map<Boolean, List<StatefulSet>> byUse = desired.statefulSets().stream()
+                .collect(Collectors.partitioningBy(
+                        set -> !unused.contains(set.getMetadata().getName())));
+        boolean mayRestart =
+                open && safety.allowsRestarts(change) || !outages.stopped().isEmpty();
+        Rollout rollout = Rollout.of(byUse.get(true), observed.statefulSets(), mayRestart, members)
+                .andAtOnce(byUse.get(false));
         List<HasMetadata> apply = new ArrayList<>(desired.shared());
         desired.disruptionBudget()
                 .map(budget -> DrainingZone.budget(budget, observed, members))
                 .map(budget -> EvictionGuard.allowed(budget, observed.pods(), members))
                 .ifPresent(apply::add);
         apply.addAll(rollout.statefulSets());
+        StandIn.of(observed.pool(), desired.statefulSets(), observed.statefulSets(), safety.mayUpdateStandIn())
+                .ifPresent(apply::add);
         boolean superfluousBudget = desired.disruptionBudget().isEmpty() && observed.disruptionBudgetExists();
-        VolumeSizePlan volumes = VolumeSizePlan.decide(observed);
-        boolean settled = scaling.isDone(observed.pool()) && volumes.expanding().isEmpty();
+        boolean settled = !change.isInProgress()
+                && scaling.isDone(observed.pool())
+                && volumes.expanding().isEmpty();
         Optional<Secret> secret = observed.access().isPresent() ? Optional.empty() : Optional.of(desired.adminSecret());
         return new PoolPlan(
                 secret,
@@ -103,6 +123,7 @@ public record PoolPlan(
                 ForcedRecovery.decide(observed, formation),
                 PoisonEntry.find(observed),
                 scaling,
+                change,
                 settled ? cells(observed, volumes) : Optional.empty());
     }
 

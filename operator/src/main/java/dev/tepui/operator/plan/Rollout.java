@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Plans the rolling restart of a pool: which pod may restart now. Pure.
@@ -58,5 +60,12 @@ public record Rollout(List<StatefulSet> statefulSets, List<String> later) {
             }
         }
         return new Rollout(List.copyOf(apply), List.copyOf(later));
+    }
+
+    /** Adds StatefulSets whose pods need not wait for a turn. */
+    Rollout andAtOnce(List<StatefulSet> others) {
+        Stream<StatefulSet> released =
+                others.stream().map(set -> new ZoneRollout(set, Optional.empty(), Set.of()).withPartition(0));
+        return new Rollout(Stream.concat(statefulSets.stream(), released).toList(), later);
     }
 }

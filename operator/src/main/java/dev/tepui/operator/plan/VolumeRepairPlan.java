@@ -27,10 +27,12 @@ public record VolumeRepairPlan(Optional<LostVolume> rebuild, List<String> waitin
         }
         PoolStorage storage = observed.pool().getSpec().getStorage();
         LostVolume first = lost.getFirst();
+        List<String> others = observed.members().keySet().stream()
+                .filter(host -> !host.equals(first.host()) && !observed.isUnplaced(host))
+                .toList();
         boolean othersServe = formation instanceof BootstrapPlan.Formed
-                && observed.unreachableHosts().equals(List.of(first.host()))
-                && observed.members().size() > 1
-                && observed.statuses().stream().allMatch(NodeStatus::ready);
+                && !others.isEmpty()
+                && others.stream().allMatch(observed::isReady);
         if (!PoolStorage.REBUILD.equals(storage.whenLost())) {
             return new VolumeRepairPlan(
                     Optional.empty(),
@@ -56,10 +58,7 @@ public record VolumeRepairPlan(Optional<LostVolume> rebuild, List<String> waitin
         return responses.stream()
                         .anyMatch(node -> node.quorum() != null && node.quorum().epoch() > 0)
                 && observed.hasAllLeaders()
-                && responses.stream()
-                        .flatMap(node -> node.groups().stream())
-                        .filter(NodeStatus.Group::isLeader)
-                        .noneMatch(leader -> leader.voterHosts().contains(volume.host()));
+                && observed.votersOfGroups().stream().noneMatch(voters -> voters.contains(volume.host()));
     }
 
     private static List<String> sentences(List<LostVolume> lost, String then) {

@@ -14,10 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The plan for the size of a pool's volumes. All volumes get the size of the largest, because the members of a cell
- * hold the same data and cells should be balanced. A StatefulSet's claim template is immutable, so it keeps the initial
- * size, and PVCs created from it are expanded as soon as they are bound. Unbound PVCs are ignored, because Kubernetes
- * rejects their expansion and a PVC that is waiting for a node implies nothing about the others.
+ * The plan for the size of a pool's volumes. Unless they shrink ({@link VolumeGoal}), all get the size of the largest,
+ * because the members of a cell hold the same data and cells should be balanced. A StatefulSet's claim template is
+ * immutable, so it keeps the initial size, and PVCs created from it are expanded as soon as they are bound. Unbound
+ * PVCs are ignored, because Kubernetes rejects their expansion and a PVC that is waiting for a node implies nothing
+ * about the others.
  *
  * @param size the desired size of every volume
  * @param expand the patches to apply to PVCs that request less
@@ -35,7 +36,9 @@ public record VolumeSizePlan(
         List<PersistentVolumeClaim> claims = observed.claims().values().stream()
                 .filter(VolumeSizePlan::isBound)
                 .toList();
-        Quantity size = size(observed, claims);
+        Quantity size = new VolumeGoal(observed).shrinks()
+                ? observed.pool().getSpec().getStorage().size()
+                : size(observed, claims);
         List<PersistentVolumeClaim> smaller = claims.stream()
                 .filter(claim -> isLess(requested(claim), size))
                 .map(claim -> expanded(claim, size))
@@ -124,12 +127,12 @@ public record VolumeSizePlan(
                 .findFirst();
     }
 
-    private static Quantity requested(PersistentVolumeClaim claim) {
+    static Quantity requested(PersistentVolumeClaim claim) {
         Map<String, Quantity> requests = claim.getSpec().getResources().getRequests();
         return requests.get(STORAGE);
     }
 
-    private static boolean isLess(Quantity one, Quantity other) {
+    static boolean isLess(Quantity one, Quantity other) {
         return one.getNumericalAmount().compareTo(other.getNumericalAmount()) < 0;
     }
 }

@@ -15,6 +15,7 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.KeySecret;
 import dev.tepui.operator.observe.LeadershipTransfers;
@@ -201,7 +202,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(AT_ONCE);
         }
         return UpdateControl.<StoragePool>noUpdate()
-                .rescheduleAfter(transferLeadership ? WHILE_STARTING : next(pool, tls, status));
+                .rescheduleAfter(
+                        transferLeadership || hasAdvanced(pool, status) ? WHILE_STARTING : next(pool, tls, status));
     }
 
     /** @return a message about what is being recreated; empty if everything matches the spec */
@@ -279,6 +281,13 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                         .isEmpty();
         boolean justFormed = status.getGroupsWithLeader() == 0;
         return serving ? settings.refresh() : justFormed ? WHILE_STARTING : WHILE_TROUBLED;
+    }
+
+    /** Whether a change of members has made progress, so that its next step may be due. */
+    private static boolean hasAdvanced(StoragePool pool, StoragePoolStatus status) {
+        return PoolShape.recorded(pool)
+                .filter(before -> !before.equals(status.getMembership()))
+                .isPresent();
     }
 
     private static boolean settled(StoragePool pool) {

@@ -5,6 +5,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.naming.ZoneSelectors;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
@@ -23,7 +24,7 @@ public final class HighAvailabilityFact {
 
     /** Empty if the placement has no weakness, but the pool does not serve or a leader has not reported its voters. */
     static Optional<Fact> ofPool(ObservedPool observed, Fact ready) {
-        if (observed.pool().getSpec().getZones().size() == 1) {
+        if (PoolShape.of(observed.pool()).zones().size() == 1) {
             return Optional.of(isFalse(
                     ConditionReason.SINGLE_COPY,
                     "The pool has one zone, and so one copy of its data. The loss of a node stops it, and the loss of"
@@ -46,8 +47,8 @@ public final class HighAvailabilityFact {
     }
 
     private static Optional<Fact> sharedNode(ObservedPool observed) {
-        int zones = observed.pool().getSpec().getZones().size();
-        return Member.of(observed.pool()).stream()
+        int zones = PoolShape.of(observed.pool()).zones().size();
+        return PoolShape.of(observed.pool()).members().stream()
                 .collect(Collectors.groupingBy(Member::cell, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -63,11 +64,7 @@ public final class HighAvailabilityFact {
 
     /** Checks the voters of each group, which differ from a cell while a member is rebuilt or the group moves. */
     private static Optional<Fact> ofGroups(ObservedPool observed) {
-        List<List<String>> groups = observed.statuses().stream()
-                .flatMap(member -> member.groups().stream())
-                .filter(NodeStatus.Group::isLeader)
-                .map(NodeStatus.Group::voterHosts)
-                .toList();
+        List<List<String>> groups = observed.votersOfGroups();
         if (!observed.hasAllLeaders() || groups.contains(List.of())) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.IntegrityState.Comparison;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.NameList;
 import dev.tepui.operator.plan.QuorumLoss;
@@ -24,7 +25,7 @@ record IntegrityReports(
         SortedMap<String, IntegrityState> members, SortedMap<Integer, Comparison> comparisons, List<String> silent) {
 
     static IntegrityReports of(ObservedPool observed) {
-        boolean hasOneCopy = observed.pool().getSpec().getZones().size() == 1;
+        boolean hasOneCopy = PoolShape.of(observed.pool()).zones().size() == 1;
         SortedMap<String, IntegrityState> members = new TreeMap<>();
         SortedMap<Integer, Comparison> comparisons = new TreeMap<>();
         observed.statusesByHost().forEach((host, node) -> {

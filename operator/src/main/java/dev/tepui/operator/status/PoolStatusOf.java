@@ -14,6 +14,7 @@ import dev.tepui.operator.naming.InitialGroupCount;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.BootstrapPlan;
 import dev.tepui.operator.plan.DesiredCells;
@@ -62,6 +63,7 @@ public final class PoolStatusOf {
                 before(pool).map(StoragePoolStatus::getAutoscaling).orElse(null)));
         status.setRegions(RegionStatusOf.entries(observed, outcome.regions()));
         status.setCells(plan.scaling().cells());
+        status.setMembership(plan.change().status());
         status.setScaling(ScalingStatusOf.compute(pool, plan.scaling(), now));
         status.setQuorumLoss(plan.recovery()
                 .loss()
@@ -82,11 +84,10 @@ public final class PoolStatusOf {
         status.setReplicationGroups(observed.replicationGroups());
         status.setInitialReplicationGroups(status.getPoolID() == null ? null : InitialGroupCount.of(pool));
         status.setGroupsWithLeader(observed.groupsWithLeader());
-        status.setZoneNames(
-                pool.getSpec().getZones().stream().map(PoolZone::name).collect(Collectors.joining(",")));
-        status.setZones(pool.getSpec().getZones().stream()
-                .map(zone -> zone(observed, zone))
-                .toList());
+        PoolShape shape = PoolShape.of(pool);
+        status.setZoneNames(String.join(",", PoolShape.namesOf(shape.zones())));
+        status.setZones(
+                shape.runningZones().stream().map(zone -> zone(observed, zone)).toList());
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(pool));
         status.setObservedGeneration(pool.getMetadata().getGeneration());
         List<Fact> facts = facts(observed, plan, outcome, transferLeadership);
@@ -222,6 +223,12 @@ public final class PoolStatusOf {
                     ConditionReason.EXPANSION_REFUSED,
                     "The Kubernetes API rejected the volume expansion: "
                             + outcome.expansionRejected().get()));
+        } else if (plan.change().message().isPresent()) {
+            String message = plan.change().message().get();
+            facts.add(
+                    plan.change().isInProgress()
+                            ? Fact.isTrue(ConditionType.RECONCILING, ConditionReason.CHANGING_MEMBERS, message)
+                            : Fact.isTrue(ConditionType.STALLED, ConditionReason.CHANGE_BLOCKED, message));
         } else if (!plan.heldBack().isEmpty()) {
             facts.add(Fact.isTrue(
                     ConditionType.RECONCILING, ConditionReason.UPDATING, heldBack(plan) + awaitedRepairs(observed)));
@@ -316,7 +323,7 @@ public final class PoolStatusOf {
      * An autoscaler treats the pod count as the replica count, and would otherwise scale one half-idle cell to three.
      */
     private static String selector(StoragePool pool) {
-        String zone = pool.getSpec().getZones().getFirst().name();
+        String zone = PoolShape.of(pool).zones().getFirst().name();
         return Labels.selectorOfZone(PoolNames.of(pool), zone).entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .collect(Collectors.joining(","));
@@ -366,7 +373,10 @@ public final class PoolStatusOf {
         int ready = (int) observed.statuses().stream()
                 .filter(node -> zone.name().equals(node.zone()) && node.ready())
                 .count();
-        return new PoolZoneStatus(zone.name(), ready, Member.cells(observed.pool()));
+        int members = (int) Member.of(observed.pool()).stream()
+                .filter(member -> member.zone().equals(zone.name()))
+                .count();
+        return new PoolZoneStatus(zone.name(), ready, members);
     }
 
     private static StoragePoolStatus copy(StoragePool pool) {

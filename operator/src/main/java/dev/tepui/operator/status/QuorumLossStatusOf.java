@@ -8,7 +8,6 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.ForcedRecovery;
@@ -93,13 +92,9 @@ final class QuorumLossStatusOf {
     }
 
     private static List<LostMember> lostMembers(ObservedPool observed, QuorumLoss loss) {
-        PoolNames names = PoolNames.of(observed.pool());
         return Member.of(observed.pool()).stream()
                 .filter(member -> loss.lostHosts().contains(member.host()))
-                .map(member -> new LostMember(
-                        names.pod(member.zone(), member.cell()),
-                        names.dataClaim(member.zone(), member.cell()),
-                        state(observed, loss, member.host())))
+                .map(member -> new LostMember(member.pod(), member.claim(), state(observed, loss, member.host())))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.operator.status;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.PoolPlan;
 import java.util.List;
@@ -58,8 +59,27 @@ final class ServingFact {
                         ConditionReason.DEGRADED,
                         sentences(
                                 "The pool is serving without " + String.join(", ", absent) + ".",
-                                Stream.concat(observed.troubles().stream(), plan.repair().waiting().stream())
+                                Stream.of(
+                                                observed.troubles(),
+                                                plan.repair().waiting(),
+                                                replacementAdvice(observed, plan))
+                                        .flatMap(List::stream)
                                         .toList()));
+    }
+
+    /** A drained node may return after a reboot, so only a user can decide to discard its local volumes. */
+    private static List<String> replacementAdvice(ObservedPool observed, PoolPlan plan) {
+        List<String> stranded = observed.unreachableMembers().stream()
+                .filter(pod -> observed.pods().containsKey(pod)
+                        && observed.pods().get(pod).homeless())
+                .toList();
+        PoolNames names = PoolNames.of(observed.pool());
+        return stranded.isEmpty()
+                        || plan.change().isInProgress()
+                        || !observed.lostVolumes().isEmpty()
+                ? List.of()
+                : List.of("If a volume is on a node that will not return, run: kubectl tepui replace --namespace "
+                        + names.namespace() + " --pool " + names.name() + " " + String.join(" ", stranded));
     }
 
     /** Whether a leader election causes this fact for a few seconds. */

@@ -339,7 +339,7 @@ class IntegrityStatusOfTest {
         report.put("poolId", pool.getStatus().getPoolID());
         report.put(
                 "placement",
-                new NodeStatus.Placement(1, Member.list(Member.of(pool)), Member.cells(pool), 0, places, null));
+                new NodeStatus.Placement(1, Member.list(Member.of(pool)), Member.cells(pool), 0, places, null, null));
         report.put(
                 "groups",
                 led.stream()

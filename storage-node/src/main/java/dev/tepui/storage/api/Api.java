@@ -171,7 +171,7 @@ public final class Api {
                         new NameResolver(
                                 new CatalogueKeySchemas(pool.tables()),
                                 new CatalogueAttributeLists(pool.tables(), pool.groups())),
-                        new DaxEndpoints(() -> pool.placements().get().members(), pool.self(), parts.scheduler())));
+                        new DaxEndpoints(() -> pool.placements().get().allMembers(), pool.self(), parts.scheduler())));
     }
 
     private static Operations operations(ApiModel model, Parts parts, Settings settings) {

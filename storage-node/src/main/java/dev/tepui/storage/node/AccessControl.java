@@ -71,7 +71,7 @@ final class AccessControl {
         }
 
         private List<String> others() {
-            return pool.placements().get().members().members().stream()
+            return pool.placements().get().allMembers().stream()
                     .filter(member -> !member.equals(pool.self()))
                     .map(MemberList.Member::address)
                     .toList();

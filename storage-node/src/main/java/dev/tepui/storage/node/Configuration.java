@@ -5,6 +5,7 @@ import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.pool.protection.Disk;
 import java.net.URI;
@@ -27,6 +28,7 @@ import java.util.function.UnaryOperator;
  * @param address TEPUI_ADDRESS: this node's address, default 127.0.0.1
  * @param listenAddress the address that the API and admin ports bind
  * @param members TEPUI_MEMBERS: all members as {@code zone/host}, default this node alone
+ * @param nextMembers TEPUI_NEXT_MEMBERS: the members to which the pool is changing, default {@code members}
  * @param groups TEPUI_GROUPS: the number of replication groups at bootstrap, default 1
  * @param recoveryEpoch TEPUI_RECOVERY_EPOCH: a member whose data is from an earlier epoch starts fenced, default 0
  * @param recoveryPoolId TEPUI_RECOVERY_POOL_ID: the ID of the pool to which that epoch applies; null for any pool
@@ -67,6 +69,7 @@ public record Configuration(
         String address,
         String listenAddress,
         MemberList members,
+        MemberList nextMembers,
         int groups,
         long recoveryEpoch,
         String recoveryPoolId,
@@ -153,13 +156,8 @@ public record Configuration(
                 read.port("TEPUI_PORT_ADMIN", 8020),
                 (int) read.number("TEPUI_PORT_LAMBDA", defaultLambdaPort(read, address), 0, 65_535));
         MemberList members = read.members("TEPUI_MEMBERS", zone + "/" + host, ports.raft());
-        Member self = members == null ? null : members.byHost(host).orElse(null);
-        if (members != null && self == null) {
-            read.problem("TEPUI_MEMBERS does not list TEPUI_HOST '" + host + "'");
-        } else if (self != null && !self.zone().equals(zone)) {
-            read.problem("TEPUI_MEMBERS lists '" + host + "' in zone '" + self.zone() + "', but TEPUI_ZONE is '" + zone
-                    + "'");
-        }
+        MemberList next = members == null ? null : read.members("TEPUI_NEXT_MEMBERS", members.text(), ports.raft());
+        Member self = next == null ? null : self(read, members.byHost(host).isPresent() ? members : next, zone, host);
         boolean alone = members != null && members.members().size() == 1;
         boolean auto = read.choice("TEPUI_FORM", alone ? "auto" : "operator", "auto", "operator")
                 .equals("auto");
@@ -175,6 +173,7 @@ public record Configuration(
                 address,
                 listenAddress.apply(address),
                 members,
+                next,
                 (int) read.number("TEPUI_GROUPS", 1, 1, GroupLayout.GROUPS_MAX),
                 read.number("TEPUI_RECOVERY_EPOCH", 0, 0, RecoveryEpoch.MAX),
                 read.text("TEPUI_RECOVERY_POOL_ID", null),
@@ -206,6 +205,22 @@ public record Configuration(
             throw new InvalidException(read.problems);
         }
         return configuration;
+    }
+
+    private static Member self(Reader read, MemberList members, String zone, String host) {
+        Member self = members.byHost(host).orElse(null);
+        if (self == null) {
+            read.problem("TEPUI_MEMBERS does not list TEPUI_HOST '" + host + "'");
+        } else if (!self.zone().equals(zone)) {
+            read.problem("TEPUI_MEMBERS lists '" + host + "' in zone '" + self.zone() + "', but TEPUI_ZONE is '" + zone
+                    + "'");
+        }
+        return self;
+    }
+
+    /** The placement that a member assumes until it learns the actual one. */
+    Placement placement(int initialGroups) {
+        return Placement.initial(members, initialGroups).alsoOn(nextMembers);
     }
 
     /** An upgraded operator does not restart the members to add the variable, so its pods must listen without it. */

@@ -160,7 +160,7 @@ final class FileEncryption implements AutoCloseable {
     private boolean allHaveKeys(PoolMember pool) {
         if (!allHaveKeys) {
             Messenger messenger = pool.consensus().messenger();
-            List<CompletableFuture<Response>> responses = pool.placements().get().members().members().stream()
+            List<CompletableFuture<Response>> responses = pool.placements().get().allMembers().stream()
                     .filter(member -> !member.equals(pool.self()))
                     .map(member -> hasKeys(member, messenger))
                     .toList();

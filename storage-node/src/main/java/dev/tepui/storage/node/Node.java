@@ -134,7 +134,7 @@ public final class Node implements AutoCloseable {
         incidents = new Incidents(
                 configuration.dataDirectory(),
                 machine::epochMillis,
-                configuration.members().zones().size() > 1);
+                configuration.placement(1).isReplicated());
         // Loading the API model takes as long as opening the data, so both run in parallel.
         CompletableFuture<ApiModel> model = CompletableFuture.supplyAsync(
                 Api::loadModel, task -> machine.newThread("api-model", task).start());
@@ -146,9 +146,7 @@ public final class Node implements AutoCloseable {
             NodeDirectory directory = closing.add(NodeDirectory.open(
                     configuration.dataDirectory(), configuration.pool(), configuration.node(), incidents));
             encryption = FileEncryption.open(directory, configuration.encryption());
-            // The node assumes the initial placement until it learns the actual one.
-            Placements placements = new Placements(
-                    Placement.initial(configuration.members(), directory.groups(configuration.groups())));
+            Placements placements = new Placements(configuration.placement(directory.groups(configuration.groups())));
             engines = closing.add(adapters.openEngines(directory, encryption.ring(), placements, tls));
             network = closing.add(adapters.openNetwork(tls));
             CpuUsage cpus = adapters.cpus();

@@ -33,7 +33,7 @@ final class SinkWiring implements AutoCloseable {
         tokens = FunctionTokens.of(pool.locals()::catalogue, credentials);
         dispatcher = new FunctionDispatcher(
                 pool.self().address(),
-                () -> pool.placements().get().members().members().stream()
+                () -> pool.placements().get().allMembers().stream()
                         .map(Member::address)
                         .toList(),
                 pool.consensus().messenger(),

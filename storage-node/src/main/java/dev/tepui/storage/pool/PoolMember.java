@@ -137,11 +137,7 @@ public final class PoolMember implements AutoCloseable {
         leadership = new LeadershipBalancer(supervision.members, loads::leader);
 
         clock = new PoolClock(new PoolClock.Parts(
-                placements.get().members(),
-                parts.self(),
-                consensus.messenger(),
-                parts.scheduler(),
-                machine::epochMillis));
+                placements, parts.self(), consensus.messenger(), parts.scheduler(), machine::epochMillis));
         tables = newTables();
         capacityClient = capacityClient();
         tokenBuckets = new LocalTokenBuckets(
@@ -188,7 +184,7 @@ public final class PoolMember implements AutoCloseable {
     private HotKeyCollector hotKeyCollector() {
         return new HotKeyCollector(
                 new KeyCounters(locals::catalogue, () -> clock.timestampMillis()),
-                () -> parts.placements().get().members(),
+                () -> parts.placements().get().allMembers(),
                 parts.self(),
                 parts.consensus().messenger());
     }

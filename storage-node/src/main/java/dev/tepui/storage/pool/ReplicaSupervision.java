@@ -56,6 +56,12 @@ final class ReplicaSupervision implements AutoCloseable {
         recovery = new ForcedRecovery(members, locals);
         poisonEntries = new PoisonEntries(members, stopped, copy, locals::catalogue);
         locals.onSplit(membership::onSplit);
+        // While the member starts, its catalogue can be of any age.
+        membership
+                .complete()
+                .thenRun(() -> parts.directory()
+                        .incidents()
+                        .followZones(() -> parts.placements().get().isReplicated()));
     }
 
     void registerHandlers(MessageDispatcher messages) {
@@ -85,6 +91,9 @@ final class ReplicaSupervision implements AutoCloseable {
         List<Replica.Status> replicas = replicas();
         // A client may send requests as soon as this node reports ready, so the replicas must serve by then.
         locals.refresh(replicas);
+        if (members.placement().get().excludes(members.self())) {
+            return Readiness.not("the member is not in the pool's placement");
+        }
         Set<Integer> poisoned = stopped.entries().keySet();
         List<Integer> expected = new ArrayList<>(membership.localGroups());
         expected.removeAll(poisoned);

@@ -144,7 +144,7 @@ final class PoolInProcess implements AutoCloseable {
             splitting = new SplitCoordinator(new SplitCoordinator.Parts(
                     pool.groups(), placements, pool.loads()::loads, consensus::replica, time));
             moves = new GroupMover(
-                    new GroupMover.Parts(pool.groups(), placements, consensus::replicas, self.address(), time));
+                    new GroupMover.Parts(pool.groups(), pool.tables(), consensus::replicas, self.address(), time));
             runner = new BackgroundRunner(time);
             comparisons =
                     new ReplicaComparisons(pool, runner, Duration.ofDays(7).toMillis());

@@ -140,6 +140,11 @@ public final class FakeGroup {
         }
 
         @Override
+        public Set<String> reachableVoters() {
+            return Set.copyOf(members);
+        }
+
+        @Override
         public Status status() {
             String role = isLeader() ? "LEADER" : "FOLLOWER";
             return new Status(group, role, leader, 1, index, index, List.copyOf(members));

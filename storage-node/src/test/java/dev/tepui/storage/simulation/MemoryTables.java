@@ -140,6 +140,12 @@ public final class MemoryTables implements Tables {
     }
 
     @Override
+    public synchronized CompletionStage<Reply> changeMembers(MemberList from, MemberList to) {
+        placement = placement.changing(from, to);
+        return CompletableFuture.completedFuture(new Reply.Done());
+    }
+
+    @Override
     public synchronized CompletionStage<Reply> delete(String name, String resource) {
         Table table = tables.get(name);
         if (table == null || resource != null && !resource.equals(table.resource())) {

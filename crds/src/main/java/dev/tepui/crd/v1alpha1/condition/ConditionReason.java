@@ -66,6 +66,10 @@ public enum ConditionReason {
     EXPANDING_VOLUMES("ExpandingVolumes"),
     /** The Kubernetes API rejected the volume expansion; the message gives the reason. */
     EXPANSION_REFUSED("ExpansionRefused"),
+    /** The pool is changing its zones or replacing a member. */
+    CHANGING_MEMBERS("ChangingMembers"),
+    /** A change of zones or volumes needs a confirmation or a correction. The pool keeps serving. */
+    CHANGE_BLOCKED("ChangeBlocked"),
     /** Volumes are almost full. A group without space on a majority of its members rejects new data. */
     VOLUMES_ALMOST_FULL("VolumesAlmostFull"),
     /** A read or sync on the disk of a member has been waiting for three seconds or longer. */

@@ -135,7 +135,7 @@ public final class ShutdownArchiver {
     }
 
     private List<Member> members() {
-        return peers.placement().get().members().members();
+        return peers.placement().get().allMembers();
     }
 
     private void poll(boolean isWaiting) {

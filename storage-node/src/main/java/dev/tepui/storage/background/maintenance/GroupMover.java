@@ -5,12 +5,14 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.MemberChange;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Worker;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -18,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles the Raft membership of the groups that this node leads with the placement. A moving group gains the
- * members of its new cell and loses those of the old one, step by step ({@link MemberChange}). The catalogue gets its
- * configured learners.
+ * Reconciles the Raft membership of the groups that this node leads with the placement. A moving group gains its new
+ * members and loses the former ones, step by step ({@link MemberChange}). The catalogue gets its configured learners.
  *
  * <p>The mover is stateless. Every step is derived from the placement and the group's voters, so a new leader can
  * resume after a failover. It makes one change per group at a time. Thread-safe.
@@ -36,11 +37,7 @@ public final class GroupMover implements Worker {
      * @param self this node's address
      */
     public record Parts(
-            Groups groups,
-            Supplier<Placement> placement,
-            Supplier<List<Replica>> replicas,
-            String self,
-            Scheduler scheduler) {}
+            Groups groups, Tables tables, Supplier<List<Replica>> replicas, String self, Scheduler scheduler) {}
 
     private final Parts parts;
     private final PeriodicTask task;
@@ -63,27 +60,37 @@ public final class GroupMover implements Worker {
     }
 
     private void round() {
-        Placement placement = parts.placement().get();
-        if (placement.version() > 0) {
-            parts.replicas().get().stream()
-                    .filter(replica -> replica.isLeader() && placement.knows(replica.group()))
-                    .forEach(leader -> poll(placement, leader));
-        }
+        parts.replicas().get().forEach(this::poll);
     }
 
-    private void poll(Placement placement, Replica leader) {
-        boolean needed = leader.group() == Replica.CATALOGUE
-                ? !leader.learners().equals(addresses(placement.learners(Replica.CATALOGUE)))
-                : placement.isMoving(leader.group()) || hasSurplus(placement, leader);
-        if (!needed) {
+    private void poll(Replica replica) {
+        if (!needsStep(parts.tables().current().placement(), replica)) {
             return;
         }
-        task.fork("group=" + leader.group(), () -> step(placement, leader)).thenAccept(goOn -> {
-            if (goOn) {
-                // Take the next step immediately; see MemberChange.
-                poll(parts.placement().get(), leader);
-            }
-        });
+        // With a stale placement, a leader would undo a finished move.
+        task.fork(
+                        "group=" + replica.group(),
+                        () -> parts.tables().latest().thenCompose(latest -> step(latest.placement(), replica)))
+                .thenAccept(goOn -> {
+                    if (goOn) {
+                        // Take the next step immediately; see MemberChange.
+                        poll(replica);
+                    }
+                });
+    }
+
+    private static boolean needsStep(Placement placementOrNull, Replica replica) {
+        return placementOrNull != null
+                && replica.isLeader()
+                && placementOrNull.knows(replica.group())
+                && (placementOrNull.isMoving(replica.group())
+                        || hasSurplus(placementOrNull, replica)
+                        || hasOtherLearners(placementOrNull, replica));
+    }
+
+    private static boolean hasOtherLearners(Placement placement, Replica leader) {
+        return leader.group() == Replica.CATALOGUE
+                && !leader.learners().equals(addresses(placement.learners(Replica.CATALOGUE)));
     }
 
     /** Detects a group that was left with an extra member after it was moved back and forth. */
@@ -94,15 +101,18 @@ public final class GroupMover implements Worker {
 
     /** Performs one step, and completes with whether this leader should take another immediately. */
     private CompletionStage<Boolean> step(Placement placement, Replica leader) {
-        if (leader.group() == Replica.CATALOGUE) {
+        if (!needsStep(placement, leader)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        if (hasOtherLearners(placement, leader)) {
             List<String> learners = addresses(placement.learners(Replica.CATALOGUE));
             return leader.setLearners(learners).thenApply(done -> {
                 LOG.info("updated the catalogue's learners learners={}", learners);
                 return false;
             });
         }
-        MemberChange change =
-                MemberChange.next(placement, leader.group(), leader.status().peers(), parts.self());
+        MemberChange change = MemberChange.next(
+                placement, leader.group(), leader.status().peers(), leader.reachableVoters(), parts.self());
         CompletionStage<Boolean> done = switch (change) {
             case MemberChange.Add add ->
                 leader.addMember(add.member().address()).thenApply(added -> true);
@@ -110,12 +120,15 @@ public final class GroupMover implements Worker {
                 leader.removeMember(remove.address()).thenApply(removed -> true);
             case MemberChange.TransferLeadership transferLeadership ->
                 transferLeadership(leader, transferLeadership.to()).thenApply(transferred -> false);
-            case MemberChange.Done nothing -> recordArrival(placement, leader.group());
+            case MemberChange.Done nothing -> recordArrival(placement, leader);
+            case MemberChange.Wait later -> CompletableFuture.completedFuture(false);
         };
-        return done.thenApply(goOn -> {
-            LOG.info("completed a step of a group move group={} step={}", leader.group(), change);
-            return goOn;
-        });
+        return change instanceof MemberChange.Wait
+                ? done
+                : done.thenApply(goOn -> {
+                    LOG.info("completed a step of a group move group={} step={}", leader.group(), change);
+                    return goOn;
+                });
     }
 
     /** Tries each candidate in turn, because the preferred one may be down and the others must not wait for it. */
@@ -128,14 +141,19 @@ public final class GroupMover implements Worker {
         return done;
     }
 
-    private CompletionStage<Boolean> recordArrival(Placement placement, int group) {
+    /** The former members may be deleted after this report, so the voters must be committed. */
+    private CompletionStage<Boolean> recordArrival(Placement placement, Replica leader) {
+        int group = leader.group();
         if (!placement.isMoving(group)) {
             return CompletableFuture.completedFuture(false);
         }
-        int cell = placement.place(group).cell();
-        return parts.groups()
-                .write(Replica.CATALOGUE, new Command.NoteArrival(group, cell))
-                .thenApply(reply -> false);
+        Command arrival = placement.change() == null
+                ? new Command.NoteArrival(group, placement.place(group).cell())
+                : new Command.NoteNewMembers(group, placement.change().since());
+        return leader.voters()
+                .thenCompose(voters -> voters.equals(Set.copyOf(addresses(placement.voters(group))))
+                        ? parts.groups().write(Replica.CATALOGUE, arrival).thenApply(reply -> false)
+                        : CompletableFuture.completedFuture(false));
     }
 
     private static List<String> addresses(List<Member> members) {

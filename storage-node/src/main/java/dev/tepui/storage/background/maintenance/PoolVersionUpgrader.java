@@ -92,7 +92,7 @@ public final class PoolVersionUpgrader implements Worker {
             return CompletableFuture.completedFuture(null);
         }
         Map<String, CompletableFuture<Integer>> responses = new TreeMap<>();
-        for (Member member : parts.placements().get().members().members()) {
+        for (Member member : parts.placements().get().allMembers()) {
             responses.put(member.host(), queryVersion(member).toCompletableFuture());
         }
         return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))

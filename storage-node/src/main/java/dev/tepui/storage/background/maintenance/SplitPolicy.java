@@ -106,9 +106,7 @@ public final class SplitPolicy {
     }
 
     private static boolean isQuiet(Placement placement) {
-        return placement.version() > 0
-                && placement.planned() == null
-                && placement.groupsMoving().isEmpty();
+        return placement.version() > 0 && placement.planned() == null && !placement.hasMoves();
     }
 
     /** Returns the number of groups on a group's cell, including itself. */

@@ -62,6 +62,9 @@ public interface Replica {
     /** Returns whether this replica is the leader and every voter has responded to it recently. */
     boolean isLeaderWithAllVoters();
 
+    /** Returns the addresses of this leader and of the voters that have responded to it recently. */
+    Set<String> reachableVoters();
+
     /** Returns the leader's address {@code host:raftPort}, as far as this replica knows it. */
     Optional<String> leader();
 

@@ -84,6 +84,8 @@ final class CatalogueDispatcher {
             case Command.PlacePool place -> placements.place(place, before, writes);
             case Command.MoveGroup move -> placements.move(move, before, writes);
             case Command.NoteArrival arrival -> placements.noteArrival(arrival, before, writes);
+            case Command.ChangeMembers change -> placements.changeMembers(change, before, writes);
+            case Command.NoteNewMembers note -> placements.noteNewMembers(note, before, writes);
             case Command.BeginSplit begin -> splitting.begin(begin, stored.get(), step);
             case Command.FinishSplit finish -> splitting.finish(finish, step);
             case Command.FinishRecovery finish -> recovery.finish(finish, stored.get(), step);

@@ -156,8 +156,15 @@ public final class CommandCodec {
                     REMOVE_TABLE,
                     REPLACE_TARGET,
                     KEEP_ATTRIBUTE_LIST -> CatalogueCommandCodec.get(kind, in);
-            case SET_SWEEPS, SET_QUOTAS, REPLACE_TAKEOVER, PLACE_POOL, MOVE_GROUP, NOTE_ARRIVAL, RAISE_VERSION ->
-                PoolCommandCodec.get(kind, in);
+            case SET_SWEEPS,
+                    SET_QUOTAS,
+                    REPLACE_TAKEOVER,
+                    PLACE_POOL,
+                    MOVE_GROUP,
+                    NOTE_ARRIVAL,
+                    CHANGE_MEMBERS,
+                    NOTE_NEW_MEMBERS,
+                    RAISE_VERSION -> PoolCommandCodec.get(kind, in);
             case HOLD_SNAPSHOT -> new Command.HoldSnapshot();
             case RECORD_COMPARISON -> new Command.RecordComparison(ComparisonCodec.getState(in));
             case ATTEMPT, FENCED_ATTEMPT -> throw kind.unexpected("command");

@@ -27,6 +27,10 @@ final class PoolCommandCodec {
                 CommandKind.MOVE_GROUP.put(out).putInt(group).putVarint(cell);
             case Command.NoteArrival(var group, var cell) ->
                 CommandKind.NOTE_ARRIVAL.put(out).putInt(group).putVarint(cell);
+            case Command.ChangeMembers(var from, var to) ->
+                PlacementCodec.putMembers(PlacementCodec.putMembers(CommandKind.CHANGE_MEMBERS.put(out), from), to);
+            case Command.NoteNewMembers(var group, var since) ->
+                CommandKind.NOTE_NEW_MEMBERS.put(out).putInt(group).putVarint(since);
             case Command.RaiseVersion(var version) ->
                 CommandKind.RAISE_VERSION.put(out).putVarint(version);
         }
@@ -42,6 +46,9 @@ final class PoolCommandCodec {
                         PlacementCodec.getMembers(in), PlacementCodec.getNumber(in), PlacementCodec.getNumber(in));
             case MOVE_GROUP -> new Command.MoveGroup(in.getInt(), PlacementCodec.getNumber(in));
             case NOTE_ARRIVAL -> new Command.NoteArrival(in.getInt(), PlacementCodec.getNumber(in));
+            case CHANGE_MEMBERS ->
+                new Command.ChangeMembers(PlacementCodec.getMembers(in), PlacementCodec.getMembers(in));
+            case NOTE_NEW_MEMBERS -> new Command.NoteNewMembers(in.getInt(), in.getVarint());
             case RAISE_VERSION -> new Command.RaiseVersion(CommandCodec.getCount(in));
             default -> throw kind.unexpected("command");
         };

@@ -36,6 +36,12 @@ public sealed interface PoolCommands permits Command {
     /** Catalogue: records that a group's voters are in a cell. Ignored if the group was reassigned since. */
     record NoteArrival(int group, int cell) implements OfPool {}
 
+    /** Catalogue: begins or reverses a change of members. Returns {@code Reply.Done}, or is rejected. */
+    record ChangeMembers(MemberList from, MemberList to) implements OfPool {}
+
+    /** Catalogue: records that a group has the voters of the change that began at placement version {@code since}. */
+    record NoteNewMembers(int group, long since) implements OfPool {}
+
     /**
      * Catalogue: raises the pool version to one that all members support, and never lowers it. Returns
      * {@code Reply.Done}.

@@ -2,10 +2,12 @@ package dev.tepui.storage.model.encoding;
 
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
+import dev.tepui.storage.model.pool.MemberListChange;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.Place;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The binary format of a placement, in commands and in the store. On disk, never change:
@@ -15,9 +17,12 @@ import java.util.List;
  * placement  version varint · members · cells varint · number of groups varint · (cell varint · from varint)*
  * history    groups at the beginning varint · number of splits varint · split* · planned 1 [· group 4 · first hash 2]
  * split      parent 4 · child 4 · first hash 2 · index varint · time varint
+ * change     since varint · former members · waiting groups · moving groups
+ * groups     number varint · group varint*
  * </pre>
  *
- * The history follows a placement only if a group has been split or a split is planned.
+ * The history follows a placement only if a group has been split, a split is planned or the members are changing. A
+ * change follows the history, and ends the input.
  */
 public final class PlacementCodec {
     private PlacementCodec() {}
@@ -44,13 +49,19 @@ public final class PlacementCodec {
                         placement.places(), place -> out.putVarint(place.cell()).putVarint(place.from()));
     }
 
-    /** Appends the split history of a placement. */
+    /** Appends the split history of a placement, and its change of members. */
     public static void putHistory(BinaryWriter out, Placement placement) {
         putLayout(out, placement.layout());
         PlannedSplit planned = placement.planned();
         out.putBoolean(planned != null);
         if (planned != null) {
             out.putInt(planned.group()).putShort(planned.firstHash());
+        }
+        MemberListChange change = placement.change();
+        if (change != null) {
+            putMembers(out.putVarint(change.since()), change.former())
+                    .putList(List.copyOf(change.waiting()), group -> out.putVarint(group))
+                    .putList(List.copyOf(change.moving()), group -> out.putVarint(group));
         }
     }
 
@@ -97,7 +108,14 @@ public final class PlacementCodec {
         List<Place> places = getPlaces(in);
         GroupLayout layout = getLayout(in);
         PlannedSplit planned = in.getBoolean() ? new PlannedSplit(in.getInt(), in.getShort()) : null;
-        return new Placement(version, members, cells, places, layout, planned);
+        MemberListChange change = in.remaining() == 0
+                ? null
+                : new MemberListChange(in.getVarint(), getMembers(in), getGroups(in), getGroups(in));
+        return new Placement(version, members, cells, places, layout, planned, change);
+    }
+
+    private static Set<Integer> getGroups(BinaryReader in) {
+        return Set.copyOf(in.getList(PlacementCodec::getNumber));
     }
 
     /** Reads a group layout. */

@@ -72,7 +72,7 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
      * or whose cell is lightly loaded. Nothing changes while groups move.
      */
     public LeaderOverrides next(Placement placement, GroupLoads loads) {
-        if (placement.planned() != null || !placement.groupsMoving().isEmpty()) {
+        if (placement.planned() != null || placement.hasMoves()) {
             return this;
         }
         double[] carried = new double[placement.cells()];

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The next Raft membership change that a group's leader makes to move the voters to the group's cell. It proceeds zone
- * by zone, first adding the new member and then removing the old one. Pure.
+ * The next Raft membership change that a group's leader makes to reach the voters of the placement. It proceeds zone by
+ * zone, first adding the new member and then removing the old one. Pure.
  *
  * <p>The leader's own zone is last, and the leader transfers leadership before the new member there is added. With four
  * voters, a new leader needs three votes, and the two voters besides it and the old leader deny their votes for an
@@ -39,33 +39,45 @@ public sealed interface MemberChange {
     /** The voters already match the placement. */
     record Done() implements MemberChange {}
 
+    /** A voter must be removed later, but is still needed. */
+    record Wait() implements MemberChange {}
+
     /**
      * Returns the next step.
      *
      * @param voters the addresses of the current voters
+     * @param reachable the voters that have responded recently, including the leader
      * @param leader the address of the calling leader
      */
-    static MemberChange next(Placement placement, int group, Collection<String> voters, String leader) {
+    static MemberChange next(
+            Placement placement, int group, Collection<String> voters, Set<String> reachable, String leader) {
         List<Member> wanted = placement.voters(group);
         Set<String> surplus = surplus(placement, group, voters);
         Optional<String> leaderZone = zone(placement, leader);
         Optional<Member> missing = missing(placement, wanted, voters, leaderZone);
-        if (missing.isPresent() && voters.size() <= wanted.size()) {
+        if (group == Placement.CATALOGUE && placement.keepsFormerMembers()) {
+            return missing.<MemberChange>map(Add::new).orElseGet(Wait::new);
+        }
+        boolean hasSuccessor = surplus.size() < voters.size();
+        if (missing.isPresent() && (voters.size() <= wanted.size() || !hasSuccessor && placement.change() != null)) {
             boolean isLeaderNext = surplus.contains(leader)
                     && voters.size() == wanted.size()
-                    && leaderZone.equals(Optional.of(missing.get().zone()));
-            return isLeaderNext && wanted.stream().anyMatch(member -> voters.contains(member.address()))
+                    && (surplus.size() == 1
+                            || leaderZone.equals(Optional.of(missing.get().zone())));
+            return isLeaderNext && hasSuccessor
                     ? transferLeadership(placement, group, voters, wanted)
                     : new Add(missing.get());
         }
         if (surplus.isEmpty()) {
-            return missing.<MemberChange>map(Add::new).orElseGet(Done::new);
+            return new Done();
         }
         Optional<String> other = surplus.stream()
                 .filter(address -> !address.equals(leader))
-                .min((a, b) -> Boolean.compare(isNeeded(placement, a, voters), isNeeded(placement, b, voters)));
+                .min(Comparator.<String, Boolean>comparing(address -> isNeeded(placement, address, voters))
+                        .thenComparing(reachable::contains));
         if (other.isPresent() && !(surplus.contains(leader) && isNeeded(placement, other.get(), voters))) {
-            return new Remove(other.get());
+            int remaining = reachable.size() - (reachable.contains(other.get()) ? 1 : 0);
+            return 2 * remaining > voters.size() - 1 ? new Remove(other.get()) : new Wait();
         }
         return transferLeadership(placement, group, voters, wanted);
     }
@@ -96,21 +108,21 @@ public sealed interface MemberChange {
     }
 
     private static boolean isPresent(Placement placement, String zone, Collection<String> voters) {
-        return placement.members().members().stream()
+        return placement.allMembers().stream()
                 .anyMatch(member -> member.zone().equals(zone) && voters.contains(member.address()));
     }
 
-    /** Whether a surplus voter is the only voter in its zone. */
+    /** Whether a surplus voter is the only voter in a zone that stays. */
     private static boolean isNeeded(Placement placement, String address, Collection<String> voters) {
         Set<String> others = new HashSet<>(voters);
         others.remove(address);
         return zone(placement, address)
-                .filter(zone -> !isPresent(placement, zone, others))
+                .filter(zone -> placement.members().zones().contains(zone) && !isPresent(placement, zone, others))
                 .isPresent();
     }
 
     private static Optional<String> zone(Placement placement, String address) {
-        return placement.members().members().stream()
+        return placement.allMembers().stream()
                 .filter(member -> member.address().equals(address))
                 .map(Member::zone)
                 .findFirst();

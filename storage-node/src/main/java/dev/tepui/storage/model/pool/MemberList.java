@@ -92,6 +92,11 @@ public final class MemberList {
         return cell >= 0 && cell < cells.size() ? cells.get(cell) : List.of();
     }
 
+    /** Whether the list has this host in the same zone and cell. */
+    public boolean contains(Member member) {
+        return cell(member.cell()).contains(member);
+    }
+
     /** The text that {@link #parse} reads. */
     public String text() {
         return members.stream().map(m -> m.zone() + "/" + m.host()).collect(Collectors.joining(","));

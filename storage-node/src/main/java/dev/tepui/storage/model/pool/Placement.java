@@ -3,8 +3,10 @@ package dev.tepui.storage.model.pool;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The assignment of replication groups to members, as stored in the catalogue. A group lives on a cell, with one
@@ -18,9 +20,16 @@ import java.util.stream.IntStream;
  * @param places the location of each group
  * @param layout the hash ranges of the groups
  * @param planned the pending split, or null; there is at most one at a time
+ * @param change the change that leads to {@code members}, or null; groups neither split nor change cells meanwhile
  */
 public record Placement(
-        long version, MemberList members, int cells, List<Place> places, GroupLayout layout, PlannedSplit planned) {
+        long version,
+        MemberList members,
+        int cells,
+        List<Place> places,
+        GroupLayout layout,
+        PlannedSplit planned,
+        MemberListChange change) {
     /** The catalogue's number, as in {@code consensus.Replica.CATALOGUE}. */
     static final int CATALOGUE = -1;
 
@@ -52,7 +61,7 @@ public record Placement(
 
     /** Creates the placement of a pool whose groups have never been split. */
     public Placement(long version, MemberList members, int cells, List<Place> places) {
-        this(version, members, cells, places, GroupLayout.of(places.size()), null);
+        this(version, members, cells, places, GroupLayout.of(places.size()), null, null);
     }
 
     /** Copies the list and checks the cells. */
@@ -75,6 +84,50 @@ public record Placement(
         return new Placement(0, members, members.cells(), places);
     }
 
+    /** Returns a configured placement in which a member also looks for its pool among these members. */
+    public Placement alsoOn(MemberList others) {
+        MemberListChange unknown = new MemberListChange(0, others, Set.of(), Set.of());
+        return others.equals(members) ? this : new Placement(version, members, cells, places, layout, planned, unknown);
+    }
+
+    /** The members before the change in progress; the present ones if there is none. */
+    public MemberList formerMembers() {
+        return change == null ? members : change.former();
+    }
+
+    /** All members, including those that are leaving. */
+    public List<Member> allMembers() {
+        return change == null
+                ? members.members()
+                : union(members.members(), change.former().members());
+    }
+
+    private static List<Member> union(List<Member> some, List<Member> others) {
+        return Stream.concat(some.stream(), others.stream()).distinct().toList();
+    }
+
+    /** Whether a member has been, or is about to be, removed from the catalogue. */
+    public boolean excludes(Member member) {
+        return version > 0
+                && !members.contains(member)
+                && !(keepsFormerMembers() && change.former().contains(member));
+    }
+
+    /** Whether members that are leaving may still hold data groups. */
+    boolean keepsFormerMembers() {
+        return change != null && change.groupsLeft() > 0;
+    }
+
+    /** Whether every group has several voters, before and after the change in progress. */
+    public boolean isReplicated() {
+        return members.zones().size() > 1 && formerMembers().zones().size() > 1;
+    }
+
+    /** Whether groups are moving to other cells or members. */
+    public boolean hasMoves() {
+        return change != null || places.stream().anyMatch(Place::isMoving);
+    }
+
     /**
      * Whether this placement includes a group. A newly created group may have replicas before a lagging member learns
      * that its split was planned.
@@ -93,23 +146,27 @@ public record Placement(
         return planned == null ? CATALOGUE : places.size();
     }
 
-    /** Whether a group is moving. */
+    /** Whether a group is moving to another cell or to other members. */
     public boolean isMoving(int group) {
-        return group != CATALOGUE && place(group).isMoving();
+        return change != null
+                ? change.moves(group)
+                : group != CATALOGUE && place(group).isMoving();
     }
 
     /** The voters of a group, or its future voters while it moves, in zone order. */
     public List<Member> voters(int group) {
-        return members.cell(cellOf(group));
+        return (change != null && change.waiting().contains(group) ? change.former() : members).cell(cellOf(group));
     }
 
-    /** The members that may hold a voting replica of a group; those of both cells while it moves. */
+    private List<Member> formerVoters(int group) {
+        return isMoving(group)
+                ? formerMembers().cell(group == CATALOGUE ? 0 : place(group).from())
+                : voters(group);
+    }
+
+    /** The members that may hold a voting replica of a group; the future and the former ones while it moves. */
     public List<Member> holders(int group) {
-        List<Member> holders = new ArrayList<>(voters(group));
-        if (isMoving(group)) {
-            holders.addAll(members.cell(place(group).from()));
-        }
-        return holders;
+        return isMoving(group) ? union(voters(group), formerVoters(group)) : voters(group);
     }
 
     /** The members that follow a group as non-voting learners. */
@@ -117,42 +174,41 @@ public record Placement(
         if (group != CATALOGUE) {
             return List.of();
         }
-        return members.members().stream().filter(m -> m.cell() != 0).toList();
+        return allMembers().stream().filter(m -> m.cell() != 0).toList();
     }
 
     /**
      * The groups of which a member needs a replica to serve requests: the catalogue first, then data groups in order.
-     * Moving groups are excluded, because their replicas on both cells are added and removed one by one.
+     * Groups that move to or from the member are excluded, because their replicas are added and removed one by one.
      */
     public List<Integer> groupsOf(Member member) {
-        return groupsWhere(place -> isSettled(place, member));
+        return groupsWhere(group -> isSettledOn(member, group));
     }
 
-    /** Whether a group is the catalogue, or is on the member's cell and not moving. */
+    /** Whether a group is the catalogue, or is on the member and stays there. */
     public boolean isSettledOn(Member member, int group) {
-        return group == CATALOGUE || isSettled(place(group), member);
-    }
-
-    private static boolean isSettled(Place place, Member member) {
-        return !place.isMoving() && place.cell() == member.cell();
+        return group == CATALOGUE
+                || voters(group).contains(member) && formerVoters(group).contains(member);
     }
 
     /** The groups of which a member has, may have or will have a replica, ordered as in {@link #groupsOf}. */
     public List<Integer> groupsTouching(Member member) {
-        return groupsWhere(place -> place.touches(member.cell()));
+        return groupsWhere(
+                group -> place(group).touches(member.cell()) && holders(group).contains(member));
     }
 
-    /** The groups that are moving. */
+    /** The groups that are moving to another cell. */
     public List<Integer> groupsMoving() {
-        return IntStream.range(0, places.size()).filter(this::isMoving).boxed().toList();
+        return IntStream.range(0, places.size())
+                .filter(group -> place(group).isMoving())
+                .boxed()
+                .toList();
     }
 
-    private List<Integer> groupsWhere(Predicate<Place> holds) {
+    private List<Integer> groupsWhere(IntPredicate holds) {
         List<Integer> groups = new ArrayList<>();
         groups.add(CATALOGUE);
-        IntStream.range(0, places.size())
-                .filter(group -> holds.test(place(group)))
-                .forEach(groups::add);
+        IntStream.range(0, places.size()).filter(holds).forEach(groups::add);
         return groups;
     }
 
@@ -167,6 +223,7 @@ public record Placement(
      *     cells
      */
     public Placement with(MemberList newMembers, int newCells) {
+        requireNoChange();
         int needed = 1
                 + places.stream()
                         .mapToInt(place -> Math.max(place.cell(), place.from()))
@@ -182,6 +239,42 @@ public record Placement(
         return next(newMembers, newCells, places);
     }
 
+    private void requireNoChange() {
+        if (change != null) {
+            throw new IllegalArgumentException("a change of members is in progress");
+        }
+    }
+
+    /**
+     * Returns this placement with its groups moving to other members. A change in progress can only be reversed.
+     *
+     * @throws IllegalArgumentException if the members are neither list, or cannot change now
+     */
+    public Placement changing(MemberList from, MemberList to) {
+        if (to.equals(members)) {
+            return this;
+        }
+        if (!from.equals(members)) {
+            throw new IllegalArgumentException("the pool's members are " + members);
+        }
+        return new Placement(version + 1, to, cells, places, layout, planned, MemberListChange.begin(this, to));
+    }
+
+    /**
+     * Returns this placement with a group on its new members. The catalogue's arrival ends the change. A report about
+     * an earlier change has no effect.
+     */
+    public Placement changed(int group, long since) {
+        if (change == null
+                || change.since() != since
+                || !change.moves(group)
+                || group == CATALOGUE && keepsFormerMembers()) {
+            return this;
+        }
+        MemberListChange rest = group == CATALOGUE ? null : change.after(group, this);
+        return new Placement(version + 1, members, cells, places, layout, planned, rest);
+    }
+
     /**
      * Returns this placement with a group moving to another cell. A group that is already moving can only be sent back,
      * and a group with a pending split cannot move until the split has finished.
@@ -189,6 +282,7 @@ public record Placement(
      * @throws IllegalArgumentException if the group cannot move there
      */
     public Placement moving(int group, int to) {
+        requireNoChange();
         Place place = place(group);
         if (to < 0 || to >= members.cells()) {
             throw new IllegalArgumentException("there is no cell " + to);
@@ -214,6 +308,7 @@ public record Placement(
      * @throws IllegalArgumentException if the split is invalid or not possible now
      */
     public Placement splitting(int group, int firstHash) {
+        requireNoChange();
         PlannedSplit wanted = new PlannedSplit(group, firstHash);
         if (wanted.equals(planned)) {
             return this;
@@ -226,7 +321,7 @@ public record Placement(
         }
         // Throws if the group cannot be split at that hash.
         layout.with(new GroupLayout.Split(group, layout.count(), firstHash, 0, 0));
-        return new Placement(version + 1, members, cells, places, layout, wanted);
+        return new Placement(version + 1, members, cells, places, layout, wanted, null);
     }
 
     /**
@@ -244,7 +339,7 @@ public record Placement(
         }
         List<Place> grown = new ArrayList<>(places);
         grown.add(place(done.parent()));
-        return new Placement(version + 1, members, cells, grown, layout.with(done), null);
+        return new Placement(version + 1, members, cells, grown, layout.with(done), null, null);
     }
 
     private Placement withPlace(int group, Place place) {
@@ -255,12 +350,14 @@ public record Placement(
 
     /** Returns the changed placement with the next version, or this one if nothing changes. */
     private Placement next(MemberList newMembers, int newCells, List<Place> newPlaces) {
-        Placement same = new Placement(version, newMembers, newCells, newPlaces, layout, planned);
-        return same.equals(this) ? this : new Placement(version + 1, newMembers, newCells, newPlaces, layout, planned);
+        Placement same = new Placement(version, newMembers, newCells, newPlaces, layout, planned, null);
+        return same.equals(this)
+                ? this
+                : new Placement(version + 1, newMembers, newCells, newPlaces, layout, planned, null);
     }
 
     /** Returns this placement as its first stored version. */
     public Placement first() {
-        return new Placement(1, members, cells, places, layout, planned);
+        return new Placement(1, members, cells, places, layout, planned, null);
     }
 }

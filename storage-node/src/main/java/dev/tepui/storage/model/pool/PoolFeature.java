@@ -72,7 +72,8 @@ public enum PoolFeature {
     /** The response to a forwarded request reports where its time was spent. */
     FORWARDED_TIMES(14),
     /** Transactions and backfills limit the stored items that one log entry copies. */
-    BOUNDED_ENTRIES(14);
+    BOUNDED_ENTRIES(14),
+    MEMBER_CHANGES(14, "Zones and members can change");
 
     private final int since;
     private final String promise;

@@ -58,6 +58,9 @@ public record RebalancePlanner(int group, int to) {
      * preferred leaders ({@link PreferredLeaders}).
      */
     public static Optional<RebalancePlanner> next(Placement placement, GroupLoads loads, int atOnce) {
+        if (placement.change() != null) {
+            return Optional.empty();
+        }
         int moving = placement.groupsMoving().size();
         Cells cells = new Cells(placement, loads);
         Optional<RebalancePlanner> next = cells.next();

@@ -38,10 +38,12 @@ public record PlacementAdmin(Tables tables, Groups groups, Supplier<Placement> p
         MemberList members = MemberList.parse(
                 AdminJson.required("members", wanted.members()),
                 present.members().raftPort());
-        return tables.changedBy(attemptOrNull)
-                .place(members, wanted.cells(), present.places().size())
-                .thenApply(reply -> reply instanceof Reply.Rejected rejected
-                        ? AdminResponse.error(409, "Conflict", rejected.message())
-                        : AdminResponse.ok());
+        Tables changed = tables.changedBy(attemptOrNull);
+        CompletionStage<Reply> placed = wanted.replaces() == null
+                ? changed.place(members, wanted.cells(), present.places().size())
+                : changed.changeMembers(MemberList.parse(wanted.replaces(), members.raftPort()), members);
+        return placed.thenApply(reply -> reply instanceof Reply.Rejected rejected
+                ? AdminResponse.error(409, "Conflict", rejected.message())
+                : AdminResponse.ok());
     }
 }

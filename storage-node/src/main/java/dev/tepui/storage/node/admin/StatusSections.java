@@ -7,6 +7,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.migration.AllowedSources;
+import dev.tepui.storage.model.pool.MemberListChange;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.VersionState;
@@ -210,12 +211,16 @@ public final class StatusSections {
                     placement.layout().lastHash(group)));
         }
         Placement.PlannedSplit split = placement.planned();
+        MemberListChange change = placement.change();
         return new NodeStatus.Placement(
                 placement.version(),
                 placement.members().text(),
                 placement.cells(),
                 left,
                 places,
-                split == null ? null : new NodeStatus.Split(split.group(), split.firstHash()));
+                split == null ? null : new NodeStatus.Split(split.group(), split.firstHash()),
+                change == null
+                        ? null
+                        : new NodeStatus.MemberChange(change.former().text(), change.groupsLeft()));
     }
 }

@@ -387,6 +387,11 @@ public final class ReplicatedTables implements Tables {
     }
 
     @Override
+    public CompletionStage<Reply> changeMembers(MemberList from, MemberList to) {
+        return write(new Command.ChangeMembers(from, to));
+    }
+
+    @Override
     public CompletionStage<Reply> delete(String name, String resource) {
         return write(new Command.BeginDeleteTable(name, resource));
     }

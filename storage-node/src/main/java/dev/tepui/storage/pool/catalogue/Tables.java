@@ -176,6 +176,9 @@ public interface Tables {
      */
     CompletionStage<Reply> place(MemberList members, int cells, int groups);
 
+    /** Begins or reverses a change of zones, or the replacement of a member. Completes like {@link #place}. */
+    CompletionStage<Reply> changeMembers(MemberList from, MemberList to);
+
     /**
      * Starts deleting a table; its items are removed and its name is released in the background. Replies like
      * {@link #declare}.

@@ -86,6 +86,8 @@ public final class UpgradeGate {
             case Command.DescribeTable ignored -> feature == PoolFeature.RETRY_DEDUPLICATION;
             case Command.BeginSplit ignored -> feature == PoolFeature.SPLITS;
             case Command.FinishSplit ignored -> feature == PoolFeature.SPLITS;
+            case Command.ChangeMembers ignored -> feature == PoolFeature.MEMBER_CHANGES;
+            case Command.NoteNewMembers ignored -> feature == PoolFeature.MEMBER_CHANGES;
             case Command.SetQuotas ignored -> feature == PoolFeature.QUOTAS;
             case Command.ReplaceTarget ignored -> feature == PoolFeature.TABLE_AUTOSCALING;
             case Command.BeginStamps ignored -> feature == PoolFeature.GLOBAL_TABLES;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -37,16 +38,21 @@ public final class Incidents implements DamageReports {
     private final Path root;
     private final HintFile file;
     private final LongSupplier epochMillis;
-    private final boolean hasOtherCopies;
+    private volatile BooleanSupplier hasOtherCopies;
     private volatile List<Incident> all = List.of();
     private volatile Runnable listener = () -> {};
 
-    /** @param hasOtherCopies whether the pool has more than one zone */
+    /** @param hasOtherCopies whether the configuration has more than one zone */
     public Incidents(Path dataDirectory, LongSupplier epochMillis, boolean hasOtherCopies) {
         this.root = dataDirectory.toAbsolutePath();
         this.file = new HintFile(root.resolve("damage"));
         this.epochMillis = epochMillis;
-        this.hasOtherCopies = hasOtherCopies;
+        this.hasOtherCopies = () -> hasOtherCopies;
+    }
+
+    /** Replaces the configured number of zones with the pool's, which can change. */
+    public void followZones(BooleanSupplier hasSeveralZones) {
+        hasOtherCopies = hasSeveralZones;
     }
 
     /** Reads the file. Call it once, when the directory is locked. */
@@ -59,7 +65,7 @@ public final class Incidents implements DamageReports {
     }
 
     public boolean hasOtherCopies() {
-        return hasOtherCopies;
+        return hasOtherCopies.getAsBoolean();
     }
 
     /** Sets the listener for changes, which runs before the report of a damage returns and must not block. */
@@ -107,7 +113,7 @@ public final class Incidents implements DamageReports {
     /** Records why the member cannot start, if the cause is damage. Its next start then does without the files. */
     public synchronized void reportFailedStart(Throwable failure) {
         if (Stages.unwrap(failure) instanceof DamageException found
-                && (hasOtherCopies || found.damage().extent() == Extent.LOG)) {
+                && (hasOtherCopies() || found.damage().extent() == Extent.LOG)) {
             Damage damage = found.damage();
             report(damage, found.getMessage());
             if (damage.extent() != Extent.LOG) {

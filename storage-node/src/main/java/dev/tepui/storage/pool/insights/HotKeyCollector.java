@@ -3,7 +3,6 @@ package dev.tepui.storage.pool.insights;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
-import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.message.MessageDispatcher;
@@ -24,7 +23,7 @@ import java.util.function.Supplier;
  * @param counters this member's counters
  * @param members the pool's current members
  */
-public record HotKeyCollector(KeyCounters counters, Supplier<MemberList> members, Member self, Messenger messenger) {
+public record HotKeyCollector(KeyCounters counters, Supplier<List<Member>> members, Member self, Messenger messenger) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /**
@@ -54,7 +53,7 @@ public record HotKeyCollector(KeyCounters counters, Supplier<MemberList> members
     public CompletionStage<Report> collect(Table table, String indexOrNull) {
         KeyCounters.Id id = Objects.requireNonNull(KeyCounters.Id.of(table, indexOrNull));
         Map<Member, CompletableFuture<KeyTraffic>> responses = new LinkedHashMap<>();
-        members.get().members().forEach(member -> responses.put(member, ask(member, id)));
+        members.get().forEach(member -> responses.put(member, ask(member, id)));
         return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
                 .handle((all, reportedAsUnreachable) -> report(responses));
     }

@@ -197,7 +197,7 @@ public final class LoadReports {
     /** Copying groups keeps members busy. If that counted as load, each move would trigger more moves. */
     private void recordReport(Report report) {
         long now = parts.scheduler().nowMillis();
-        boolean moving = !parts.placements().get().groupsMoving().isEmpty();
+        boolean moving = parts.placements().get().hasMoves();
         Report counts = moving ? new Report(report.member(), report.diskShare(), Map.of()) : report;
         reports.compute(
                 report.member(),

@@ -193,7 +193,7 @@ public final class ForcedRecovery {
             return newest;
         }
         Comparator<Epoch> byProgress = Comparator.comparingLong(Epoch::number).thenComparing(Epoch::isComplete);
-        for (var member : parts.placement().get().members().members()) {
+        for (var member : parts.placement().get().allMembers()) {
             if (!member.equals(parts.self())) {
                 newest = newest.thenCombine(
                         engine().epochOf(member.address()).exceptionally(unreachable -> FIRST),

@@ -29,7 +29,7 @@ final class MembershipClient {
     /** Requests the identity of all other members. Completes within about a second and never fails. */
     CompletionStage<Map<Member, Response>> identifyAll() {
         Map<Member, CompletableFuture<Response>> calls = new LinkedHashMap<>();
-        for (Member member : parts.placement().get().members().members()) {
+        for (Member member : parts.placement().get().allMembers()) {
             if (!member.equals(parts.self())) {
                 calls.put(member, identify(member.address()).toCompletableFuture());
             }
@@ -56,9 +56,7 @@ final class MembershipClient {
     /** Returns the other members that may hold a group: all of them while its placement is unknown. */
     List<String> otherHolders(int group) {
         Placement placement = parts.placement().get();
-        List<Member> holders = placement.knows(group)
-                ? placement.holders(group)
-                : placement.members().members();
+        List<Member> holders = placement.knows(group) ? placement.holders(group) : placement.allMembers();
         return holders.stream()
                 .filter(member -> !member.equals(parts.self()))
                 .map(Member::address)

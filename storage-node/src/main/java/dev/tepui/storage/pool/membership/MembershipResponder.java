@@ -8,7 +8,6 @@ import dev.tepui.storage.pool.membership.MemberMessage.Request;
 import dev.tepui.storage.pool.membership.MemberMessage.Response;
 import dev.tepui.storage.pool.membership.MemberMessage.Status;
 import dev.tepui.storage.pool.message.MessageKind;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,14 +74,15 @@ final class MembershipResponder {
         if (request.kind() == MessageKind.RELEASE) {
             return release(replica.get(), request.address());
         }
-        List<String> holders =
-                placement.holders(group).stream().map(Member::address).toList();
-        if (!holders.contains(request.address())) {
+        Optional<Member> holder = placement.holders(group).stream()
+                .filter(member -> member.address().equals(request.address()) && !placement.excludes(member))
+                .findFirst();
+        if (holder.isEmpty()) {
             return failed(request.address() + " is not a voter of " + Replica.nameOf(group));
         }
         return request.kind() == MessageKind.REMOVE
                 ? remove(replica.get(), request.address())
-                : add(replica.get(), request.address(), placement.isMoving(group));
+                : add(replica.get(), request.address(), !placement.isSettledOn(holder.get(), group));
     }
 
     private static CompletionStage<byte[]> release(Replica leader, String address) {

@@ -79,7 +79,8 @@ final class PoolBootstrap {
             }
         }
         // Once a group has a leader, this node may be a former member that has lost its data.
-        boolean late = others.stream().anyMatch(Response::started);
+        boolean late = others.stream().anyMatch(Response::started)
+                || !parts.placement().get().members().contains(parts.self());
         become(poolId, late ? Origin.REJOINED : Origin.FORMED);
     }
 

@@ -1,8 +1,8 @@
 package dev.tepui.storage.pool.membership;
 
 import dev.tepui.storage.group.consensus.Messenger;
-import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.pool.placement.PeriodicTask;
@@ -12,11 +12,15 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The pool's time: the median of the clocks in this member's cell, one per zone. One wrong clock out of three has no
@@ -50,15 +54,22 @@ public final class PoolClock implements PoolTime {
      * @param epochMillis this node's wall clock
      */
     public record Parts(
-            MemberList members, Member self, Messenger messenger, Scheduler scheduler, LongSupplier epochMillis) {}
+            Supplier<Placement> placement,
+            Member self,
+            Messenger messenger,
+            Scheduler scheduler,
+            LongSupplier epochMillis) {}
 
     /** The offset of a member's clock from this node's monotonic clock, measured at monotonic time {@code atMillis}. */
     private record ClockOffset(long aheadMillis, long atMillis) {}
 
     private final Parts parts;
-    private final List<Member> cell;
+
     private final PeriodicTask task;
     private final Map<Member, ClockOffset> comparisons = new ConcurrentHashMap<>();
+
+    /** The members whose clocks count. */
+    private volatile List<Member> cell;
 
     /** The offset of the pool time from this node's monotonic clock. Cached, because every request reads it. */
     private volatile OptionalLong ahead = OptionalLong.empty();
@@ -72,9 +83,7 @@ public final class PoolClock implements PoolTime {
     /** Creates the clock; {@link #start} starts polling. */
     public PoolClock(Parts parts) {
         this.parts = parts;
-        this.cell = parts.members().members().stream()
-                .filter(member -> member.cell() == parts.self().cell())
-                .toList();
+        this.cell = cellIn(parts.placement().get()).orElseThrow();
         this.task = PeriodicTask.of("pool-clock", ASK_MILLIS, parts.scheduler(), this::askAll)
                 .withDelay(() -> ahead.isEmpty() ? ASK_SOON_MILLIS : ASK_MILLIS);
         compareOwn();
@@ -117,7 +126,9 @@ public final class PoolClock implements PoolTime {
     }
 
     private synchronized void update(long now) {
-        long[] known = comparisons.values().stream()
+        long[] known = cell.stream()
+                .map(comparisons::get)
+                .filter(Objects::nonNull)
                 .filter(comparison -> now - comparison.atMillis() <= OFFSET_TTL_MILLIS)
                 .mapToLong(ClockOffset::aheadMillis)
                 .sorted()
@@ -146,9 +157,23 @@ public final class PoolClock implements PoolTime {
                 .array());
     }
 
+    /** New members are polled before their clocks count, so that the time stays known. */
     private void askAll() {
+        Placement placement = parts.placement().get();
+        cell = cellIn(placement).orElse(cell);
         compareOwn();
-        cell.stream().filter(member -> !member.equals(parts.self())).forEach(this::ask);
+        Stream.concat(cell.stream(), placement.members().cell(parts.self().cell()).stream())
+                .distinct()
+                .filter(member -> !member.equals(parts.self()))
+                .forEach(this::ask);
+    }
+
+    /** Empty for a placement from before this member joined, which its catalogue may replay. */
+    private Optional<List<Member>> cellIn(Placement placement) {
+        return Stream.of(placement.formerMembers(), placement.members())
+                .filter(members -> members.contains(parts.self()))
+                .findFirst()
+                .map(members -> members.cell(parts.self().cell()));
     }
 
     /** A member that does not respond is polled again in the next round. */

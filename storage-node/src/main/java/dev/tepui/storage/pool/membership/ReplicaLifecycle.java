@@ -178,7 +178,10 @@ final class ReplicaLifecycle {
     /** A data group is bootstrapped by this node's cell, wherever it is now; the catalogue by the first cell. */
     private List<Member> bootstrappers(Placement placement, int group) {
         int cell = group == Replica.CATALOGUE ? 0 : parts.self().cell();
-        return placement.members().cell(cell);
+        // The engine must know if a learner's log may have a single voter.
+        boolean mayFollowOneVoter =
+                isLearner(group) && placement.formerMembers().zones().size() == 1;
+        return (mayFollowOneVoter ? placement.formerMembers() : placement.members()).cell(cell);
     }
 
     void stopReplica(int group) {

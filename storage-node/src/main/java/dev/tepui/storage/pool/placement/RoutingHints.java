@@ -59,7 +59,7 @@ final class RoutingHints {
             othersOf.put(group, others.stream().map(Member::address).toList());
         }
         Set<String> addresses =
-                placed.members().members().stream().map(Member::address).collect(Collectors.toSet());
+                placed.allMembers().stream().map(Member::address).collect(Collectors.toSet());
         return new RoutingTable(placed, othersOf, addresses);
     }
 

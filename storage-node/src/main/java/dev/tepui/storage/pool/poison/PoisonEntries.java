@@ -181,7 +181,7 @@ public final class PoisonEntries implements Worker {
                 .putVarint(PoolVersion.NEWEST)
                 .toByteArray();
         Map<MemberList.Member, CompletableFuture<EntryState>> asked = new LinkedHashMap<>();
-        Stream.concat(parts.placement().get().members().members().stream(), Stream.of(parts.self()))
+        Stream.concat(parts.placement().get().allMembers().stream(), Stream.of(parts.self()))
                 .distinct()
                 .forEach(member -> asked.put(member, ask(member, request)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))

@@ -175,7 +175,7 @@ public final class ResourcePressure {
     }
 
     private void askAll() {
-        List<Member> members = parts.placement().get().members().members();
+        List<Member> members = parts.placement().get().allMembers();
         volumes.members().retainAll(members);
         vectors.members().retainAll(members);
         List<Member> others = members.stream()

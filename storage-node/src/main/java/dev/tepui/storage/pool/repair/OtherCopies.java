@@ -68,7 +68,7 @@ final class OtherCopies implements AutoCloseable {
     /** Asks every member of the pool, because a group that moves has replicas outside its cell. Never fails. */
     CompletionStage<PoolHealth> poll() {
         Map<Member, CompletableFuture<MemberHealth>> asked = new LinkedHashMap<>();
-        members.placement().get().members().members().stream()
+        members.placement().get().allMembers().stream()
                 .filter(member -> !member.equals(members.self()))
                 .forEach(member -> asked.put(member, poll(member)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))

@@ -206,7 +206,7 @@ public final class TestServer implements AutoCloseable {
                 pool,
                 new HotKeyCollector(
                         environment.keyCounters(),
-                        () -> MEMBERS,
+                        MEMBERS::members,
                         MEMBERS.members().getFirst(),
                         null)));
         AtomicInteger targetIds = new AtomicInteger();
@@ -238,7 +238,7 @@ public final class TestServer implements AutoCloseable {
                         observer,
                         largeRequests,
                         new NameResolver(new CatalogueKeySchemas(pool), new CatalogueAttributeLists(pool, pool)),
-                        new DaxEndpoints(() -> MEMBERS, MEMBERS.members().getFirst(), new ClosedScheduler())));
+                        new DaxEndpoints(MEMBERS::members, MEMBERS.members().getFirst(), new ClosedScheduler())));
         server.start().toCompletableFuture().join();
     }
 

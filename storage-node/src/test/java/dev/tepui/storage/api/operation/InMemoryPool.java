@@ -1,3 +1,4 @@
+// This file may be long, because it implements both Groups and Tables for the tests of all operations.
 // This file may be long, because it implements three ports on one state under one lock.
 package dev.tepui.storage.api.operation;
 
@@ -467,6 +468,11 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
     @Override
     public CompletionStage<Reply> place(MemberList members, int cells, int groups) {
         return respond(() -> apply(Replica.CATALOGUE, new Command.PlacePool(members, cells, groups)));
+    }
+
+    @Override
+    public CompletionStage<Reply> changeMembers(MemberList from, MemberList to) {
+        return respond(() -> apply(Replica.CATALOGUE, new Command.ChangeMembers(from, to)));
     }
 
     @Override

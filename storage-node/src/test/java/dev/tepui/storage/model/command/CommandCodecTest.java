@@ -336,6 +336,10 @@ class CommandCodecTest {
         all.put("request-place-pool", request(new Command.PlacePool(MemberList.parse("a/a-0,b/b-0", 8010), 1, 12)));
         all.put("request-move-group", request(new Command.MoveGroup(7, 1)));
         all.put("request-note-arrival", request(new Command.NoteArrival(7, 1)));
+        all.put(
+                "request-change-members",
+                request(new Command.ChangeMembers(MemberList.parse("a/a-0", 8010), MemberList.parse("b/b-0", 8010))));
+        all.put("request-note-new-members", request(new Command.NoteNewMembers(7, 300)));
         all.put("request-raise-version", request(new Command.RaiseVersion(2)));
     }
 

@@ -6,9 +6,12 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberChangeTest {
@@ -21,7 +24,7 @@ class MemberChangeTest {
     private final List<String> steps = new ArrayList<>();
 
     private boolean step(Placement placement) {
-        MemberChange change = MemberChange.next(placement, 0, voters, leader);
+        MemberChange change = MemberChange.next(placement, 0, voters, Set.copyOf(voters), leader);
         switch (change) {
             case MemberChange.Add add -> {
                 voters.add(add.member().address());
@@ -40,6 +43,7 @@ class MemberChangeTest {
                 leader = transferLeadership.to().getFirst().address();
                 steps.add("leader " + transferLeadership.to().getFirst().host());
             }
+            case MemberChange.Wait later -> throw new AssertionError("all voters are reachable");
             case MemberChange.Done done -> {
                 return false;
             }
@@ -61,7 +65,7 @@ class MemberChangeTest {
         voters.clear();
         voters.addAll(List.of("a0:1", "b1:1", "c1:1"));
 
-        MemberChange change = MemberChange.next(MOVING, 0, voters, leader);
+        MemberChange change = MemberChange.next(MOVING, 0, voters, Set.copyOf(voters), leader);
 
         assertThat(change)
                 .isEqualTo(new MemberChange.TransferLeadership(List.of(
@@ -137,6 +141,57 @@ class MemberChangeTest {
                 .as("seed %d", seed)
                 .containsExactlyInAnyOrderElementsOf(
                         placement.voters(0).stream().map(Member::address).toList());
+    }
+
+    /** Each letter is a zone. */
+    private Placement changing(String from, String to) {
+        MemberList former = MemberListChangeTest.members(from, 1);
+        voters.clear();
+        former.members().forEach(member -> voters.add(member.address()));
+        return Placement.initial(former, 1).first().changing(former, MemberListChangeTest.members(to, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,abc", "a,x", "a,xyz", "abc,xbc", "abc,xyz", "abc,abcde", "abcde,bcd", "abcde,xyz", "abc,b", "abc,x"})
+    void shouldChangeZonesWithoutFewerVotersThanEitherListHas(String from, String to) {
+        for (char first : from.toCharArray()) {
+            Placement placement = changing(from, to);
+            leader = first + "0:1";
+            steps.clear();
+
+            while (step(placement)) {
+                assertThat(voters).hasSizeGreaterThanOrEqualTo(Math.min(from.length(), to.length()));
+                assertThat(steps).hasSizeLessThan(20);
+            }
+
+            assertThat(voters)
+                    .containsExactlyInAnyOrderElementsOf(
+                            placement.voters(0).stream().map(Member::address).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b0:1,c0:1", "c0:1,b0:1"})
+    void shouldRemoveAnUnreachableVoterFirst(String reachable, String unreachable) {
+        assertThat(MemberChange.next(changing("abc", "a"), 0, voters, Set.of(leader, reachable), leader))
+                .isEqualTo(new MemberChange.Remove(unreachable));
+    }
+
+    @Test
+    void shouldKeepAVoterThatTheQuorumNeeds() {
+        assertThat(MemberChange.next(changing("abc", "c"), 0, voters, Set.of(leader, "b0:1"), leader))
+                .isEqualTo(new MemberChange.Wait());
+    }
+
+    @Test
+    void shouldKeepFormerMembersInTheCatalogueUntilAllGroupsHaveLeftThem() {
+        Placement placement = changing("abc", "abx");
+        voters.add("x0:1");
+        Placement moved = placement.changed(0, placement.change().since());
+
+        assertThat(Stream.of(placement, moved))
+                .map(each -> MemberChange.next(each, Placement.CATALOGUE, voters, Set.copyOf(voters), leader))
+                .containsExactly(new MemberChange.Wait(), new MemberChange.Remove("c0:1"));
     }
 
     private long zones() {

@@ -68,7 +68,7 @@ class AdminRecordsTest {
     void shouldIgnoreTheMembersOfANewerRelease() {
         byte[] newer = "{\"cells\": 2, \"members\": \"a/b\", \"more\": {}}".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(AdminCodec.readRequest(newer, PoolMembers.class)).isEqualTo(new PoolMembers("a/b", 2));
+        assertThat(AdminCodec.readRequest(newer, PoolMembers.class)).isEqualTo(new PoolMembers("a/b", 2, null));
     }
 
     @ParameterizedTest

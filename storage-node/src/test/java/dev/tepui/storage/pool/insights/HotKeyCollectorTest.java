@@ -45,7 +45,7 @@ class HotKeyCollectorTest implements Messenger {
         for (Member member : MEMBERS.members()) {
             KeyCounters counters = new KeyCounters(() -> catalogue, () -> nowMillis);
             counters.refresh();
-            collectors.add(new HotKeyCollector(counters, () -> MEMBERS, member, this));
+            collectors.add(new HotKeyCollector(counters, MEMBERS::members, member, this));
             reachable.put(member.address(), new MessageDispatcher());
             collectors.getLast().registerHandlers(reachable.get(member.address()));
         }

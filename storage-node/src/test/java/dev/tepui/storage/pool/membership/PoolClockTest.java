@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.FakeNetwork;
@@ -33,7 +34,11 @@ class PoolClockTest {
         for (Member member : list.members()) {
             Messenger messenger = network.at(member.address());
             PoolClock clock = new PoolClock(new PoolClock.Parts(
-                    list, member, messenger, time, () -> right() + wrongBy.getOrDefault(member.host(), 0L)));
+                    () -> Placement.initial(list, 1),
+                    member,
+                    messenger,
+                    time,
+                    () -> right() + wrongBy.getOrDefault(member.host(), 0L)));
             MessageDispatcher messages = new MessageDispatcher();
             clock.registerHandlers(messages);
             messenger.handle(messages);

@@ -35,7 +35,7 @@ public final class SimulatedMember {
     private final String host;
     private MemoryStore store = new MemoryStore();
     private long clockAheadMillis;
-    private int volumes;
+    private int volume;
     private boolean isVolumeFull;
     private SimulatedProcess process;
     private SimulatedAdapters adapters;
@@ -46,6 +46,7 @@ public final class SimulatedMember {
         this.pool = pool;
         this.zone = zone;
         this.host = host;
+        volume = pool.newVolume();
         clockAheadMillis = world.loop.random().nextInt(-CLOCK_ERROR_MAX_MILLIS, CLOCK_ERROR_MAX_MILLIS);
     }
 
@@ -58,14 +59,26 @@ public final class SimulatedMember {
             world.loop.reach(Situation.STARTED_BESIDE_WRONG_CLOCK);
         }
         Map<String, String> variables = new HashMap<>(Map.of(
-                "TEPUI_REGION", pool.region(),
-                "TEPUI_NODE", host,
-                "TEPUI_ZONE", zone,
-                "TEPUI_HOST", host,
-                "TEPUI_MEMBERS", pool.memberList(),
-                "TEPUI_GROUPS", Integer.toString(world.setup.groups()),
-                "TEPUI_CREDENTIALS_FILE", world.receiver.credentials.toString(),
-                "TEPUI_DATA_DIR", directory().toString()));
+                "TEPUI_REGION",
+                pool.region(),
+                "TEPUI_NODE",
+                host,
+                "TEPUI_ZONE",
+                zone,
+                "TEPUI_HOST",
+                host,
+                "TEPUI_MEMBERS",
+                pool.memberList(),
+                "TEPUI_NEXT_MEMBERS",
+                pool.nextMemberList(),
+                "TEPUI_FORM",
+                "operator",
+                "TEPUI_GROUPS",
+                Integer.toString(world.setup.groups()),
+                "TEPUI_CREDENTIALS_FILE",
+                world.receiver.credentials.toString(),
+                "TEPUI_DATA_DIR",
+                directory().toString()));
         variables.putAll(world.setup.variables());
         Configuration configuration = Configuration.from(variables);
         process = new SimulatedProcess(world.loop, host, () -> clockAheadMillis);
@@ -116,7 +129,7 @@ public final class SimulatedMember {
         store = new MemoryStore();
         pool.groups().eraseDisk(address());
         badFile.set(null);
-        volumes++;
+        volume = pool.newVolume();
     }
 
     public void shiftClock(long millis) {
@@ -175,7 +188,7 @@ public final class SimulatedMember {
     }
 
     Path directory() {
-        return world.directory.resolve(host + "-" + volumes);
+        return world.directory.resolve(host + "-" + volume);
     }
 
     public String address() {

@@ -1,22 +1,26 @@
 package dev.tepui.storage.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.catalogue.UpgradeGate;
 import dev.tepui.storage.simulation.consensus.SimulatedGroups;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The members of one region, and what an operator does to them. Methods that change the pool block. */
 public final class SimulatedPool {
-    private static final List<String> ZONES = List.of("a", "b", "c");
 
     int latencyMillis;
     private final World world;
@@ -24,6 +28,16 @@ public final class SimulatedPool {
     private final SimulatedGroups groups;
     private final PoolIntegrity integrity;
     private final List<SimulatedMember> members = new ArrayList<>();
+    /** The members of each zone, by cell. */
+    private SortedMap<String, List<SimulatedMember>> zones = new TreeMap<>();
+
+    /** Differs from {@link #zones} during a change. */
+    private SortedMap<String, List<SimulatedMember>> nextZones = zones;
+
+    /** The members of removed zones whose volumes were retained, by host. */
+    private final Map<String, SimulatedMember> retained = new HashMap<>();
+
+    private int volumes;
     private int supportedVersion = PoolVersion.FIRST;
 
     SimulatedPool(World world, String region) {
@@ -49,6 +63,7 @@ public final class SimulatedPool {
     }
 
     void form() {
+        List.of("a", "b", "c").forEach(zone -> zones.put(zone, new ArrayList<>()));
         addCells(world.setup.cells());
         if (world.setup.poolVersion() < PoolVersion.NEWEST) {
             members.forEach(member -> groups.reportVersion(member.address(), world.setup.poolVersion()));
@@ -76,7 +91,7 @@ public final class SimulatedPool {
 
     /** Restarts the first cell's members one at a time, after which they report the newest pool version. */
     public void upgrade() {
-        for (SimulatedMember member : List.copyOf(members.subList(0, ZONES.size()))) {
+        for (SimulatedMember member : cell(0)) {
             member.stop();
             groups.reportVersion(member.address(), PoolVersion.NEWEST);
             member.start();
@@ -87,7 +102,7 @@ public final class SimulatedPool {
     /** Adds a cell, to which groups then begin to move. */
     public void grow() {
         addCells(1);
-        awaitReady(members.subList(0, ZONES.size()));
+        awaitReady(cell(0));
         place(cells());
     }
 
@@ -95,7 +110,7 @@ public final class SimulatedPool {
     public void shrink() {
         int kept = cells() - 1;
         place(kept);
-        List<SimulatedMember> leaving = List.copyOf(members.subList(kept * ZONES.size(), members.size()));
+        List<SimulatedMember> leaving = cell(kept);
         for (SimulatedMember member : leaving) {
             // Only the catalogue remains.
             world.await(
@@ -104,17 +119,122 @@ public final class SimulatedPool {
         }
         awaitSettled();
         members.removeAll(leaving);
+        zones.values().forEach(List::removeLast);
         place(kept);
         leaving.forEach(SimulatedMember::loseVolume);
     }
 
     private void addCells(int count) {
-        int first = cells();
+        int first = members.size();
+        IntStream.range(cells(), cells() + count)
+                .forEach(cell -> zones.forEach((zone, inZone) -> inZone.add(addMember(zone, zone + cell))));
+        members.subList(first, members.size()).forEach(SimulatedMember::start);
+    }
+
+    private SimulatedMember addMember(String zone, String name) {
         String prefix = world.pools().getFirst() == this ? "" : region.substring(3, 7) + "-";
-        IntStream.range(first, first + count)
-                .forEach(cell -> ZONES.forEach(
-                        zone -> members.add(new SimulatedMember(world, this, zone, prefix + zone + cell))));
-        members.subList(first * ZONES.size(), members.size()).forEach(SimulatedMember::start);
+        SimulatedMember returning = retained.remove(prefix + name);
+        members.add(returning != null ? returning : new SimulatedMember(world, this, zone, prefix + name));
+        return members.getLast();
+    }
+
+    /** Moves the pool to these zones, and back again if {@code isReverted}, which may block, returns true. */
+    public void changeZones(List<String> names, BooleanSupplier isReverted) {
+        nextZones = new TreeMap<>(zones);
+        nextZones.keySet().retainAll(names);
+        for (String name : names) {
+            nextZones.computeIfAbsent(
+                    name,
+                    zone -> IntStream.range(0, cells())
+                            .mapToObj(cell -> addMember(zone, zone + cell))
+                            .collect(Collectors.toCollection(ArrayList::new)));
+        }
+        if (tryChangeToNextZones(isReverted)) {
+            zones = nextZones;
+        }
+        endChange();
+    }
+
+    /** Gives a member a new volume while a stand-in holds its replicas. */
+    public void replace(SimulatedMember member, BooleanSupplier isReverted) {
+        List<SimulatedMember> zone = new ArrayList<>(zones.get(member.zone()));
+        zone.set(zone.indexOf(member), addMember(member.zone(), "stand-in"));
+        nextZones = new TreeMap<>(zones);
+        nextZones.put(member.zone(), zone);
+        if (tryChangeToNextZones(isReverted)) {
+            awaitNoVote(member);
+            member.loseVolume();
+            member.start();
+            beginChange(nextMemberList(), memberList());
+            awaitChangeTo(memberList());
+        }
+        endChange();
+    }
+
+    private boolean tryChangeToNextZones(BooleanSupplier isReverted) {
+        membersOutsideZones().forEach(SimulatedMember::start);
+        beginChange(memberList(), nextMemberList());
+        boolean goesBack = isReverted.getAsBoolean();
+        if (goesBack) {
+            beginChange(nextMemberList(), memberList());
+        }
+        awaitChangeTo(goesBack ? memberList() : nextMemberList());
+        return !goesBack;
+    }
+
+    private void beginChange(String from, String to) {
+        String body = "{\"members\": \"%s\", \"cells\": %d, \"replaces\": \"%s\"}".formatted(to, cells(), from);
+        world.await(
+                "the change " + body, () -> change("PUT", "/v1/members", body).isSuccess());
+    }
+
+    /** A lagging member may still report the placement from before the change. */
+    private void awaitChangeTo(String list) {
+        long version = world.await("the placement", this::latestPlacement, JsonNode::isObject)
+                .path("version")
+                .asLong();
+        world.await("the members " + list, () -> {
+            JsonNode placement = world.loop.pick(members).status().path("placement");
+            return placement.path("version").asLong() >= version
+                    && placement.path("members").asText().equals(list)
+                    && !placement.has("change");
+        });
+    }
+
+    private JsonNode latestPlacement() {
+        SimulatedMember member = world.loop.pick(members);
+        // Listing the tables brings the member's catalogue up to date.
+        return member.admin("GET", "/v1/tables", "").isSuccess()
+                ? member.status().path("placement")
+                : MissingNode.getInstance();
+    }
+
+    private void endChange() {
+        nextZones = zones;
+        for (SimulatedMember member : membersOutsideZones()) {
+            awaitNoVote(member);
+            members.remove(member);
+            if (!zones.containsKey(member.zone()) && world.loop.chance(0.5)) {
+                member.crash();
+                retained.put(member.host(), member);
+            } else {
+                member.loseVolume();
+            }
+        }
+    }
+
+    private void awaitNoVote(SimulatedMember member) {
+        world.await(member.host() + " to have no vote", () -> !groups.isVoter(member.address()));
+    }
+
+    private List<SimulatedMember> membersOutsideZones() {
+        return members.stream()
+                .filter(member -> !zones.getOrDefault(member.zone(), List.of()).contains(member))
+                .toList();
+    }
+
+    private List<SimulatedMember> cell(int cell) {
+        return zones.values().stream().map(zone -> zone.get(cell)).toList();
     }
 
     private void place(int cells) {
@@ -192,15 +312,32 @@ public final class SimulatedPool {
         return new Client(world, this);
     }
 
+    /** Returns a new number, because a later member can have the host of an earlier one. */
+    int newVolume() {
+        return ++volumes;
+    }
+
     String memberList() {
-        return members.stream()
-                .sorted(Comparator.comparing(SimulatedMember::zone))
+        return listOf(zones);
+    }
+
+    String nextMemberList() {
+        return listOf(nextZones);
+    }
+
+    private static String listOf(Map<String, List<SimulatedMember>> zones) {
+        return zones.values().stream()
+                .flatMap(List::stream)
                 .map(member -> member.zone() + "/" + member.host())
                 .collect(Collectors.joining(","));
     }
 
     private int cells() {
-        return members.size() / ZONES.size();
+        return zones.firstEntry().getValue().size();
+    }
+
+    public List<String> zones() {
+        return List.copyOf(zones.keySet());
     }
 
     public List<SimulatedMember> members() {

@@ -12,11 +12,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The work of a leader in one term. It learns of a later term only from its successor or from a lack of responses, and
@@ -112,6 +114,10 @@ final class LeaderTerm {
     private boolean hasResponded(String address) {
         return address.equals(self.address)
                 || follower(address).contactMillis > process.nowMillis() - SimulatedReplica.ELECTION_MILLIS;
+    }
+
+    Set<String> reachableVoters() {
+        return members.voters().keySet().stream().filter(this::hasResponded).collect(Collectors.toSet());
     }
 
     boolean reachesAllVoters() {

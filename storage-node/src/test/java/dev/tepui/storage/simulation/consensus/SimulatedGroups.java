@@ -92,6 +92,13 @@ public final class SimulatedGroups {
         });
     }
 
+    /** Whether a member votes in any group. */
+    public boolean isVoter(String address) {
+        return histories.values().stream()
+                .flatMap(history -> Stream.of(history.membersAt(history.committed), history.membersAt(history.last())))
+                .anyMatch(current -> current.voters().containsKey(address));
+    }
+
     /** Deletes the logs of a member that is not running. */
     public void eraseDisk(String address) {
         disks.remove(address);

@@ -259,6 +259,11 @@ final class SimulatedReplica implements Replica {
     }
 
     @Override
+    public Set<String> reachableVoters() {
+        return isLeader() ? leading.reachableVoters() : Set.of();
+    }
+
+    @Override
     public Optional<String> leader() {
         return Optional.ofNullable(leader);
     }

@@ -29,7 +29,8 @@ public enum Feature {
     LARGE_ITEMS(LargeItems::new),
     AUTOSCALING(Autoscaling::new),
     OVERLOAD(Overload::new),
-    UPGRADE(Upgrade::new);
+    UPGRADE(Upgrade::new),
+    MEMBER_CHANGES(MemberChanges::new);
 
     private final Function<Scenario, Workload> workload;
 
@@ -44,7 +45,7 @@ public enum Feature {
 
     /** Whether it makes a run much longer. Fewer seeds use such a feature. */
     public boolean isCostly() {
-        return Set.of(LEAP, REMOVAL, REGIONS, MOVES, LARGE_ITEMS, OVERLOAD, UPGRADE)
+        return Set.of(LEAP, REMOVAL, REGIONS, MOVES, LARGE_ITEMS, OVERLOAD, UPGRADE, MEMBER_CHANGES)
                 .contains(this);
     }
 

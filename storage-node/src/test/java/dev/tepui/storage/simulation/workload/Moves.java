@@ -14,11 +14,7 @@ final class Moves implements Workload {
     @Override
     public void run() {
         scenario.repeat(() -> {
-            if (isGrown) {
-                scenario.pool.shrink();
-            } else {
-                scenario.pool.grow();
-            }
+            scenario.changeMembers(isGrown ? scenario.pool::shrink : scenario.pool::grow);
             scenario.loop.reach(isGrown ? Situation.POOL_SHRUNK : Situation.POOL_GROWN);
             isGrown = !isGrown;
         });

@@ -44,6 +44,7 @@ public final class Scenario {
     private final int millis;
     private final List<Workload> workloads = new ArrayList<>();
     private final Lock definition = new ReentrantLock();
+    private final Lock members = new ReentrantLock();
     private long endMillis;
     private long writesEndMillis;
     private int ids;
@@ -131,11 +132,20 @@ public final class Scenario {
 
     /** Changes the definition of the shared table. A declaration would revert concurrent changes. */
     void changeDefinition(Runnable change) {
-        definition.lock();
+        runWith(definition, change);
+    }
+
+    /** Changes the cells, zones or members. Like the operator, it makes one such change at a time. */
+    void changeMembers(Runnable change) {
+        runWith(members, change);
+    }
+
+    private static void runWith(Lock lock, Runnable change) {
+        lock.lock();
         try {
             change.run();
         } finally {
-            definition.unlock();
+            lock.unlock();
         }
     }
 

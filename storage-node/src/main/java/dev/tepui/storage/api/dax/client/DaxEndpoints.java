@@ -1,7 +1,6 @@
 package dev.tepui.storage.api.dax.client;
 
 import dev.tepui.storage.api.dax.cbor.CborWriter;
-import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
@@ -44,7 +43,7 @@ public final class DaxEndpoints {
 
     private record Node(int id, Member member, InetAddress address) {}
 
-    private final Supplier<MemberList> members;
+    private final Supplier<List<Member>> members;
     private final Member self;
     private final Resolver resolver;
 
@@ -57,11 +56,12 @@ public final class DaxEndpoints {
      * @param members supplies the pool's current members
      * @param self this member
      */
-    public DaxEndpoints(Supplier<MemberList> members, Member self, Scheduler scheduler) {
+    public DaxEndpoints(Supplier<List<Member>> members, Member self, Scheduler scheduler) {
         this(members, self, scheduler, scheduler.machine().waitingThreads("dax-endpoints"), InetAddress::getAllByName);
     }
 
-    DaxEndpoints(Supplier<MemberList> members, Member self, Scheduler scheduler, Executor blocking, Resolver resolver) {
+    DaxEndpoints(
+            Supplier<List<Member>> members, Member self, Scheduler scheduler, Executor blocking, Resolver resolver) {
         this.members = members;
         this.self = self;
         this.resolver = resolver;
@@ -80,7 +80,7 @@ public final class DaxEndpoints {
             return;
         }
         Map<String, List<InetAddress>> found = new HashMap<>(Map.of(self.host(), own));
-        members.get().members().forEach(member -> found.computeIfAbsent(member.host(), this::resolve));
+        members.get().forEach(member -> found.computeIfAbsent(member.host(), this::resolve));
         addresses = found;
     }
 
@@ -120,7 +120,7 @@ public final class DaxEndpoints {
         if (!known.getOrDefault(self.host(), List.of()).contains(reached)) {
             return List.of(new Node(0, self, reached));
         }
-        List<Member> all = members.get().members();
+        List<Member> all = members.get();
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             Member member = all.get(i);

@@ -212,6 +212,11 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     }
 
     @Override
+    public Set<String> reachableVoters() {
+        return Set.copyOf(PeerIds.addresses(lease.alivePeers()));
+    }
+
+    @Override
     public Optional<String> leader() {
         if (stopped || participation == Participation.NONE) {
             return Optional.empty();

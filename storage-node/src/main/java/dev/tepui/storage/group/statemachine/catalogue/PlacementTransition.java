@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 public record PlacementTransition(int group) {
     private static final int VERSION = 1;
 
-    /** The format used once a group has been split or a split is planned. */
+    /** The format used once a group has been split or a split is planned, and while the members change. */
     private static final int WITH_HISTORY = 2;
 
     public Reply place(Command.PlacePool place, PointView before, WriteBatch writes) {
@@ -42,6 +42,14 @@ public record PlacementTransition(int group) {
         return change(arrival.group(), placement -> placement.arrived(arrival.group(), arrival.cell()), before, writes);
     }
 
+    public Reply changeMembers(Command.ChangeMembers change, PointView before, WriteBatch writes) {
+        return change(0, placement -> placement.changing(change.from(), change.to()), before, writes);
+    }
+
+    public Reply noteNewMembers(Command.NoteNewMembers note, PointView before, WriteBatch writes) {
+        return change(0, placement -> placement.changed(note.group(), note.since()), before, writes);
+    }
+
     /** Rejects the change unless group {@code moved} exists. */
     Reply change(int moved, UnaryOperator<Placement> change, PointView before, WriteBatch writes) {
         Placement present = placement(before);
@@ -61,7 +69,8 @@ public record PlacementTransition(int group) {
             return new Reply.Rejected(Reply.Rejected.Kind.VALIDATION, impossible.getMessage());
         }
         if (!changed.equals(present)) {
-            boolean plain = changed.layout().splits().isEmpty() && changed.planned() == null;
+            boolean plain =
+                    changed.layout().splits().isEmpty() && changed.planned() == null && changed.change() == null;
             BinaryWriter out = new BinaryWriter(256).putByte(plain ? VERSION : WITH_HISTORY);
             PlacementCodec.put(out, changed);
             if (!plain) {

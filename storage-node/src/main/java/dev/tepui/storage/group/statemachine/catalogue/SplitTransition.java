@@ -59,6 +59,9 @@ public record SplitTransition(PlacementTransition placements) {
                 && !placement.planned().equals(wanted)) {
             return "group " + placement.planned().group() + " is being split";
         }
+        if (placement != null && placement.change() != null) {
+            return "the members are changing";
+        }
         return placement == null || placement.groupsMoving().isEmpty()
                 ? null
                 : "groups " + placement.groupsMoving() + " are moving";

@@ -25,7 +25,7 @@ class DaxEndpointsTest {
             "pool-c-0", List.of("10.0.0.3")));
     private MemberList members = MemberList.parse("a/pool-a-0,b/pool-b-0,c/pool-c-0", 8010);
     private final DaxEndpoints nodes =
-            new DaxEndpoints(() -> members, members.members().getFirst(), time, Runnable::run, this::resolve);
+            new DaxEndpoints(() -> members.members(), members.members().getFirst(), time, Runnable::run, this::resolve);
 
     private InetAddress[] resolve(String host) throws UnknownHostException {
         List<String> addresses = names.get(host);
