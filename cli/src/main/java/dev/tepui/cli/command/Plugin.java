@@ -31,6 +31,7 @@ import picocli.CommandLine.TypeConversionException;
             RestoreCommand.class,
             MigrateCommand.class,
             VerifyCommand.class,
+            ReplaceCommand.class,
             RecoverCommand.class,
             ReportCommand.class,
             CompletionCommand.class,

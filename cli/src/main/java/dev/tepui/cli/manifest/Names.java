@@ -13,6 +13,7 @@ public final class Names {
     public static final String EXTERNAL_CREDENTIALS_LABEL = "tepui.dev/external-credentials";
     public static final String FORCE_RECOVERY = "tepui.dev/force-recovery";
     public static final String REJECT_ENTRIES = "tepui.dev/reject-entries";
+    public static final String REPLACE_MEMBERS = "tepui.dev/replace-members";
     public static final String VERIFICATION_REQUESTED_AT = "tepui.dev/verification-requested-at";
     public static final String RECONCILE_REQUESTED_AT = "tepui.dev/reconcile-requested-at";
     public static final String MEMBER_CONTAINER = "storage-node";
