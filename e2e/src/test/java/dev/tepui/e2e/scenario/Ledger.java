@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -25,6 +26,7 @@ public final class Ledger implements AutoCloseable {
     private final List<DynamoDbClient> clients;
     private final String table;
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
+    private final AtomicReference<SdkException> firstFailure = new AtomicReference<>();
     private final List<Thread> threads = new ArrayList<>();
     private final LoadPacer pacer;
     private volatile boolean stopped;
@@ -67,6 +69,7 @@ public final class Ledger implements AutoCloseable {
             } catch (SdkException e) {
                 // Not acknowledged, so nothing is guaranteed for this key. The next write may succeed.
                 turn++;
+                firstFailure.compareAndSet(null, e);
             }
             pacer.awaitTurn();
         }
@@ -89,6 +92,11 @@ public final class Ledger implements AutoCloseable {
         for (Thread thread : threads) {
             thread.join();
         }
+    }
+
+    /** Asserts that the client's retries have hidden every failure so far. */
+    void assertNothingFailed() {
+        assertThat(firstFailure.get()).doesNotThrowAnyException();
     }
 
     /** Reads back every recorded key with strongly consistent reads. */

@@ -137,13 +137,19 @@ final class RealCluster implements AutoCloseable {
      * @return the name of the namespace
      */
     String newPool(String purpose, String... manifests) {
+        String namespace = newTable(purpose, manifests);
+        awaitAllMembersReady(namespace);
+        return namespace;
+    }
+
+    /** Like {@link #newPool}, for a pool with any zones. */
+    String newTable(String purpose, String... manifests) {
         String namespace = purpose + "-" + UUID.randomUUID().toString().substring(0, 8);
         run("kubectl create namespace " + namespace);
         apply(namespace, Manifests.credentials("default"));
         List.of(manifests).forEach(manifest -> apply(namespace, manifest));
         apply(namespace, Manifests.table("orders"));
         run("kubectl wait --for=condition=Ready --timeout=180s --namespace " + namespace + " table.tepui.dev/orders");
-        awaitAllMembersReady(namespace);
         return namespace;
     }
 

@@ -55,7 +55,7 @@ final class StatefulSetController implements AutoCloseable {
                 .inNamespace(key.namespace())
                 .withName(key.name())
                 .get();
-        if (set == null) {
+        if (set == null || set.isMarkedForDeletion()) {
             return;
         }
         String update = TemplateRevisions.name(set);
@@ -85,10 +85,16 @@ final class StatefulSetController implements AutoCloseable {
                 .list()
                 .getItems()
                 .stream()
+                .map(pod -> controller(pod).isEmpty() ? adopt(set, pod) : pod)
                 .filter(pod -> controller(pod)
                         .filter(owner -> owner.getUid().equals(set.getMetadata().getUid()))
                         .isPresent())
                 .toList();
+    }
+
+    private Pod adopt(StatefulSet set, Pod orphan) {
+        orphan.addOwnerReference(set).setController(true);
+        return client.resource(orphan).update();
     }
 
     private void create(StatefulSet set, StatefulSetPlan.Creation creation) {
