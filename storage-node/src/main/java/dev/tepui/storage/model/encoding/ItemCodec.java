@@ -75,7 +75,7 @@ public final class ItemCodec {
     public static Item decode(byte[] bytes) {
         BinaryReader in = open(bytes);
         in.getVarint();
-        Item item = new Item(entries(in, 0));
+        Item item = new Item(new Decoder(in).entries(in.getLength(), 0));
         in.expectEnd();
         return item;
     }
@@ -189,7 +189,7 @@ public final class ItemCodec {
 
     /** Reads what {@link #putValue} wrote. */
     public static AttributeValue getValue(BinaryReader in) {
-        return value(in, 0);
+        return new Decoder(in).value(0);
     }
 
     private static BinaryReader open(byte[] bytes) {
@@ -264,36 +264,6 @@ public final class ItemCodec {
                 : new BigDecimal(new BigInteger(in.getRaw(length)), scale);
     }
 
-    private static Map<String, AttributeValue> entries(BinaryReader in, int depth) {
-        int count = in.getLength();
-        Map<String, AttributeValue> entries = LinkedHashMap.newLinkedHashMap(count);
-        for (int i = 0; i < count; i++) {
-            entries.put(in.getString(), value(in, depth));
-        }
-        return entries;
-    }
-
-    private static AttributeValue value(BinaryReader in, int depth) {
-        int kind = in.getByte();
-        return switch (kind) {
-            case S -> new AttributeValue.S(in.getString());
-            case N -> new AttributeValue.N(number(in));
-            case B -> new AttributeValue.B(new Bytes(in.getBytes()));
-            case SS -> new AttributeValue.SS(in.getList(BinaryReader::getString));
-            case NS -> new AttributeValue.NS(in.getList(ItemCodec::number));
-            case BS -> new AttributeValue.BS(in.getList(source -> new Bytes(source.getBytes())));
-            case M -> new AttributeValue.M(entries(in, deeper(depth)));
-            case L -> {
-                int inside = deeper(depth);
-                yield new AttributeValue.L(in.getList(source -> value(source, inside)));
-            }
-            case TRUE -> AttributeValue.Bool.TRUE;
-            case FALSE -> AttributeValue.Bool.FALSE;
-            case NULL -> AttributeValue.Null.INSTANCE;
-            default -> throw unknown(kind);
-        };
-    }
-
     /** Damaged bytes must not exhaust the stack. */
     private static int deeper(int depth) {
         if (depth >= ItemSize.NESTING_MAX) {
@@ -304,6 +274,64 @@ public final class ItemCodec {
 
     private static EncodingException unknown(int kind) {
         return new EncodingException("value of unknown kind " + kind);
+    }
+
+    /** Builds values with few objects. Small maps tend to repeat their names, so they share the strings. */
+    private static final class Decoder {
+        private static final int NAME_SLOTS = 64;
+
+        private final BinaryReader in;
+
+        /** Null until the first small map. */
+        private String[] names;
+
+        Decoder(BinaryReader in) {
+            this.in = in;
+        }
+
+        Map<String, AttributeValue> entries(int count, int depth) {
+            if (depth > 0 && count <= SmallMap.ENTRIES_MAX) {
+                return SmallMap.read(count, this::sharedName, () -> value(depth));
+            }
+            Map<String, AttributeValue> entries = LinkedHashMap.newLinkedHashMap(count);
+            for (int i = 0; i < count; i++) {
+                entries.put(in.getString(), value(depth));
+            }
+            return entries;
+        }
+
+        private String sharedName() {
+            if (names == null) {
+                names = new String[NAME_SLOTS];
+            }
+            String name = in.getString();
+            int slot = Math.floorMod(name.hashCode(), NAME_SLOTS);
+            if (!name.equals(names[slot])) {
+                names[slot] = name;
+            }
+            return names[slot];
+        }
+
+        AttributeValue value(int depth) {
+            int kind = in.getByte();
+            return switch (kind) {
+                case S -> new AttributeValue.S(in.getString());
+                case N -> new AttributeValue.N(number(in));
+                case B -> new AttributeValue.B(new Bytes(in.getBytes()));
+                case SS -> new AttributeValue.SS(in.getList(BinaryReader::getString));
+                case NS -> new AttributeValue.NS(in.getList(ItemCodec::number));
+                case BS -> new AttributeValue.BS(in.getList(source -> new Bytes(source.getBytes())));
+                case M -> new AttributeValue.M(entries(in.getLength(), deeper(depth)));
+                case L -> {
+                    int inside = deeper(depth);
+                    yield new AttributeValue.L(in.getList(source -> value(inside)));
+                }
+                case TRUE -> AttributeValue.Bool.TRUE;
+                case FALSE -> AttributeValue.Bool.FALSE;
+                case NULL -> AttributeValue.Null.INSTANCE;
+                default -> throw unknown(kind);
+            };
+        }
     }
 
     /** The state of one visit. */

@@ -19,6 +19,10 @@ public final class Comparison {
 
     /** Whether two values are of one type and equal. */
     public static boolean equal(AttributeValue left, AttributeValue right) {
+        // An updated item shares its untouched values with the old one.
+        if (left == right) {
+            return true;
+        }
         return switch (left) {
             case AttributeValue.SS(var a) -> right instanceof AttributeValue.SS(var b) && sameElements(a, b);
             case AttributeValue.N(var a) -> right instanceof AttributeValue.N(var b) && a.compareTo(b) == 0;
