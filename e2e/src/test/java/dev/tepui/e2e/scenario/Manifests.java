@@ -34,6 +34,14 @@ final class Manifests {
     /** The vector index of {@link #withVectorIndex}. */
     static final String NEAR = "near";
 
+    /** The Secret {@code keys}, for encryption at rest. */
+    static final String ENCRYPTION_KEYS = """
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: keys}
+            stringData: {key-1: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}
+            """;
+
     private Manifests() {}
 
     /** A table with the partition key {@code pk} (S). */

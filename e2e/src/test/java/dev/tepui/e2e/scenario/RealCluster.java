@@ -192,9 +192,17 @@ final class RealCluster implements AutoCloseable {
                         + " -o jsonpath='{.status.containerStatuses[0].containerID}'")
                 .replace("containerd://", "");
         return ProcessHandle.allProcesses()
-                .filter(process -> groups(process).contains(container))
+                .filter(process -> !container.isEmpty() && groups(process).contains(container))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no process of " + pod + " runs"));
+    }
+
+    /** Kills the operator, and deletes its pod, because the kubelet delays each restart of a container for longer. */
+    void killOperator() {
+        String pod = run("kubectl get pods --namespace tepui-system --selector app.kubernetes.io/component=operator"
+                + " -o jsonpath='{.items[0].metadata.name}'");
+        process("tepui-system", pod).destroyForcibly();
+        run("kubectl delete pod --namespace tepui-system " + pod);
     }
 
     private static String groups(ProcessHandle process) {

@@ -101,12 +101,7 @@ class RealMemberChangesTest {
 
     private void underLoad(RealCluster started, String spec, Runnable changes) throws InterruptedException {
         cluster = started;
-        namespace = cluster.newTable("changes", """
-                apiVersion: v1
-                kind: Secret
-                metadata: {name: keys}
-                stringData: {key-1: MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=}
-                ---
+        namespace = cluster.newTable("changes", Manifests.ENCRYPTION_KEYS, """
                 apiVersion: tepui.dev/v1alpha1
                 kind: StoragePool
                 metadata: {name: default}
@@ -127,11 +122,7 @@ class RealMemberChangesTest {
     private void killDuringTheMove(String pod) {
         awaitMessage(" the replica");
         cluster.process(namespace, pod).destroyForcibly();
-        String operator = cluster.run("kubectl get pods --namespace tepui-system"
-                + " --selector app.kubernetes.io/component=operator -o jsonpath='{.items[0].metadata.name}'");
-        cluster.process("tepui-system", operator).destroyForcibly();
-        // A new pod, because the kubelet delays each restart of a container for longer.
-        cluster.run("kubectl delete pod --namespace tepui-system --wait=false " + operator);
+        cluster.killOperator();
     }
 
     private void finishDespiteKilling(String pod) {

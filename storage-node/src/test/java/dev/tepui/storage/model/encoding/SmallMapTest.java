@@ -8,14 +8,14 @@ import dev.tepui.storage.property.Seed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SmallMapTest {
     @Test
     void shouldBehaveLikeALinkedHashMap() {
-        Random random = Seed.random(SmallMapTest.class);
+        RandomGenerator random = Seed.random(SmallMapTest.class);
         for (int round = 0; round < 200; round++) {
             List<String> names = random.ints(round % (SmallMap.ENTRIES_MAX + 1), 0, 10)
                     .mapToObj(Integer::toString)
