@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where pods without tolerations can run. A pool's zones are immutable, so a node that is only temporarily unavailable
- * is better than a pool without replicas: its member starts when it returns.
+ * Where pods without tolerations can run. A default pool keeps its zones, so a node that is only temporarily
+ * unavailable is better than a pool without replicas: its member starts when it returns.
  *
  * @param zones the zone names, currently schedulable zones first
  * @param nodes the number of nodes, with or without a zone
