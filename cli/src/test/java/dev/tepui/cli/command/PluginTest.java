@@ -238,7 +238,7 @@ class PluginTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            re                         | recover report restore :4
+            re                         | recover replace report restore :4
             restore --in               | --in-place :4
             restore -n shop o          | orders :4
             restore orders o           | :4
