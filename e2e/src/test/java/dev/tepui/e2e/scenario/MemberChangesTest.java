@@ -31,7 +31,10 @@ class MemberChangesTest {
         cluster.awaitReady(pool);
         try (DynamoDbClient client =
                 DynamoDbClients.withSdkDefaults(cluster.cluster().endpoint(TestCluster.NAMESPACE, POOL))) {
+            // The Service and the access key can follow the pool's condition.
+            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(client::listTables);
             TestCluster.createTable(client, TABLE);
+            client.waiter().waitUntilTableExists(request -> request.tableName(TABLE), DynamoDbClients::pollQuickly);
             try (Ledger ledger = Ledger.paced(List.of(client), TABLE)) {
                 ledger.awaitMore(100);
 
