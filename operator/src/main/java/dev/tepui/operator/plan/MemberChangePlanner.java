@@ -117,7 +117,7 @@ final class MemberChangePlanner {
     }
 
     private MemberChangePlan begin() {
-        if (!hasZonesOfSpec(shape.zones()) && missingConfirmation().isEmpty()) {
+        if (!hasZonesOfSpec(shape.zones()) && missingConfirmation().isEmpty() && !needsReplacementFirst()) {
             return tryStart(shape.changingTo(pool.getSpec().getZones()));
         }
         Optional<Member> next = outdatedMembers().stream()
@@ -134,6 +134,16 @@ final class MemberChangePlanner {
                         .findFirst()
                         .map(this::recreate))
                 .orElseGet(() -> waiting(null));
+    }
+
+    /** A change of zones must not count on a member that stays, but is down until it has been replaced. */
+    private boolean needsReplacementFirst() {
+        List<Member> unhealthy = shape.members().stream()
+                .filter(member -> !safety.isHealthy(member))
+                .toList();
+        return unhealthy.stream().allMatch(this::isRequested)
+                && unhealthy.stream()
+                        .anyMatch(shape.changingTo(pool.getSpec().getZones()).nextMembers()::contains);
     }
 
     private Optional<String> missingConfirmation() {

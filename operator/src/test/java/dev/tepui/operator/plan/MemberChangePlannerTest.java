@@ -119,6 +119,19 @@ class MemberChangePlannerTest {
     }
 
     @Test
+    void shouldReplaceAnUnavailableMemberBeforeItsZoneBecomesTheOnlyOne() {
+        model.stranded.add("default-b-0");
+        model.annotate(Annotations.REPLACE_MEMBERS, "default-b-0");
+        model.annotate(Annotations.CONFIRM_COPIES, "1");
+        model.setZones("b");
+
+        model.reconcile();
+
+        assertThat(model.pool.getStatus().getMembership().replacing()).isEqualTo("default-b-0");
+        assertSettledIn(model, "b");
+    }
+
+    @Test
     void shouldReplaceWithoutAStandInOnlyAfterTheConfirmation() {
         model.stranded.add("default-stand-in-100");
         model.setStorage("fast", "10Gi");
