@@ -202,9 +202,15 @@ public record NodeStatus(
      * @param authentication None, Observe or Required
      * @param sessionKeys the numbers of the keys that the node accepts in session tokens
      * @param refusals the latest denials of the last hour, including requests that would have been denied
+     * @param accounts the tenants of which the node has an access key
      */
-    public record Access(String authentication, List<Long> sessionKeys, List<Rejection> refusals) {
+    public record Access(
+            String authentication,
+            List<Long> sessionKeys,
+            List<Rejection> refusals,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> accounts) {
         public Access {
+            accounts = accounts == null ? List.of() : List.copyOf(accounts);
             refusals = refusals == null ? List.of() : List.copyOf(refusals);
         }
     }

@@ -10,6 +10,7 @@ import dev.tepui.storage.api.access.RecentDenials;
 import dev.tepui.storage.api.access.RequestAuthorizer;
 import dev.tepui.storage.api.access.SignatureAuthentication;
 import dev.tepui.storage.api.access.sts.StsEndpoint;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.node.admin.AccessState;
 import dev.tepui.storage.pool.PoolMember;
@@ -59,7 +60,9 @@ final class AccessControl {
                     scheduler,
                     scheduler.machine().waitingThreads("grant-cache"));
             return new GrantCache(
-                    operatorOrNull == null ? AccessReviews.NONE : new OperatorReviews(operatorOrNull, REVIEW_MILLIS),
+                    operatorOrNull == null
+                            ? AccessReviews.NONE
+                            : new OperatorReviews(operatorOrNull, REVIEW_MILLIS, this::tenants),
                     new PeerGrantExchange(this::others, pool.consensus().messenger()),
                     scheduler,
                     file,
@@ -67,7 +70,13 @@ final class AccessControl {
         }
 
         private TokenReviews tokenReviews() {
-            return operatorOrNull == null ? TokenReviews.NONE : new OperatorReviews(operatorOrNull, REVIEW_MILLIS);
+            return operatorOrNull == null
+                    ? TokenReviews.NONE
+                    : new OperatorReviews(operatorOrNull, REVIEW_MILLIS, this::tenants);
+        }
+
+        private Tenants tenants() {
+            return pool.tables().current().tenants();
         }
 
         private List<String> others() {
@@ -91,7 +100,11 @@ final class AccessControl {
         this.file = Configuration.load(() -> new AccessFile(settings));
         this.grantCache = roles.grantCache(scheduler);
         StsEndpoint logins = new StsEndpoint(
-                file, roles.tokenReviews(), this::epochMillis, roles.pool().placements()::poolVersion);
+                file,
+                roles.tokenReviews(),
+                this::epochMillis,
+                roles.pool().placements()::poolVersion,
+                namespace -> roles.tenants().accountOf(namespace));
         this.access = new AccessGate(
                 new AccessGate.Parts(
                         file,

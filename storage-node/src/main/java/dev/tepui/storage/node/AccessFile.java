@@ -5,6 +5,7 @@ import dev.tepui.storage.model.identity.AccessSettings.Issuer;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.node.mounted.MountedFiles;
 import dev.tepui.storage.pool.placement.Scheduler;
 import io.vertx.core.buffer.Buffer;
@@ -16,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Loads the client authentication settings from the file that the operator writes. The file is reloaded at run time,
@@ -25,6 +27,7 @@ import java.util.function.Supplier;
  * <pre>
  * {"authentication": "None|Observe|Required",
  *  "keys": [{"id", "secret", "namespace", "serviceAccount"}],      both null for the account's own
+ *  "tenantKeys": [{"account", "id", …}],                           separate, so that earlier releases ignore them
  *  "sessionKeys": [{"number", "key": base64}],
  *  "issuers": [{"issuer", "audience", "keys": JSON Web Key Set}]}
  * </pre>
@@ -69,7 +72,14 @@ final class AccessFile implements Supplier<AccessSettings> {
             JsonObject json = new JsonObject(Buffer.buffer(bytes));
             return new AccessSettings(
                     mode(json.getString("authentication")),
-                    each(json, "keys", AccessFile::staticKey),
+                    Stream.of(
+                                    each(json, "keys", key -> staticKey(Account.OWNER, key)),
+                                    each(
+                                            json,
+                                            "tenantKeys",
+                                            key -> staticKey(new Account(required(key, "account")), key)))
+                            .flatMap(List::stream)
+                            .toList(),
                     each(json, "sessionKeys", AccessFile::sessionKey),
                     each(json, "issuers", AccessFile::issuer));
         } catch (DecodeException | ClassCastException wrong) {
@@ -94,7 +104,7 @@ final class AccessFile implements Supplier<AccessSettings> {
                 .toList();
     }
 
-    private static StaticKey staticKey(JsonObject key) {
+    private static StaticKey staticKey(Account account, JsonObject key) {
         String namespace = key.getString("namespace");
         String serviceAccount = key.getString("serviceAccount");
         String id = required(key, "id");
@@ -102,7 +112,7 @@ final class AccessFile implements Supplier<AccessSettings> {
             throw new IllegalArgumentException(
                     "key " + id + " must have both namespace and serviceAccount, or neither");
         }
-        return new StaticKey(id, required(key, "secret"), namespace, serviceAccount);
+        return new StaticKey(account, id, required(key, "secret"), namespace, serviceAccount);
     }
 
     private static SessionKey sessionKey(JsonObject key) {

@@ -13,6 +13,7 @@ import dev.tepui.storage.node.admin.StatusReport;
 import dev.tepui.storage.node.admin.TableAdmin;
 import dev.tepui.storage.node.admin.TableStates;
 import dev.tepui.storage.node.admin.TakeoverAdmin;
+import dev.tepui.storage.node.admin.TenantAdmin;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.Backups;
@@ -69,6 +70,7 @@ final class AdminPort {
                 pool::isVectorBackfillPaused,
                 scheduler));
         fences.register(routes);
+        new TenantAdmin(tables, groups, backups.hasObjectStore()).register(routes, fences);
         new TakeoverAdmin(new TableHoldGate(tables, groups, backups.hasObjectStore()), configuration.region())
                 .register(routes);
         new MemberAdmin(status, pool.membership(), pool.leadership()).register(routes);

@@ -12,6 +12,7 @@ import dev.tepui.storage.background.maintenance.SplitPolicy;
 import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -61,6 +62,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
 
 /**
  * A storage node. Wires the components together and starts and stops them in order.
@@ -288,7 +290,8 @@ public final class Node implements AutoCloseable {
         AdminPort admin = new AdminPort(configuration, pool, this::readiness);
         ExecutorService scrapes = machine.newPool("metrics", 2, Integer.MAX_VALUE);
         closing.add(scrapes::shutdownNow);
-        new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics).register(admin.routes());
+        Supplier<Tenants> tenants = () -> pool.tables().current().tenants();
+        new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics, tenants).register(admin.routes());
         admin.addPoolRoutes(pool.backups(objectStores.ofPool() != null), definitions, scheduler);
         addStatusSections(admin.status());
         integrity.register(admin.routes(), admin.status());

@@ -56,7 +56,8 @@ final class SinkWiring implements AutoCloseable {
                 region,
                 poolTime,
                 runner.machine().random(),
-                observer));
+                observer,
+                () -> pool.locals().catalogue().tenants()));
     }
 
     /** Returns what the Lambda Runtime API serves. */

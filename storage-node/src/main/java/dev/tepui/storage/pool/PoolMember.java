@@ -5,6 +5,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Prefetcher;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.HnswCache;
+import dev.tepui.storage.model.catalogue.TableAccounts;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.admission.Admission;
@@ -38,6 +39,7 @@ import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.poison.PoisonEntries;
 import dev.tepui.storage.pool.protection.ProtectedGroups;
 import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.pool.protection.StorageQuotas;
 import dev.tepui.storage.pool.protection.VectorWrites;
 import dev.tepui.storage.pool.repair.ReplicaRepairs;
 import dev.tepui.storage.task.Machine;
@@ -86,6 +88,7 @@ public final class PoolMember implements AutoCloseable {
 
     private final MessageDispatcher messages = new MessageDispatcher();
     private final LocalGroups locals;
+    private final TableAccounts accounts;
     private final Router router;
     private final LocalVectors vectors;
     private final ResourcePressure resourcePressure;
@@ -114,6 +117,7 @@ public final class PoolMember implements AutoCloseable {
                 parts.vectors.memory(),
                 newPool("prefetch", threads.smallReads(), Prefetcher.WAITING_MAX),
                 parts.scheduler()::nowNanos));
+        accounts = new TableAccounts(locals::catalogue);
         vectors = newVectors();
         router = newRouter(threads);
         resourcePressure = new ResourcePressure(new ResourcePressure.Parts(
@@ -144,7 +148,7 @@ public final class PoolMember implements AutoCloseable {
                 parts.self().address(),
                 capacityClient,
                 parts.scheduler(),
-                () -> locals.catalogue().quotas());
+                () -> locals.catalogue().settings());
         hotKeys = hotKeyCollector();
         registerHandlers();
     }
@@ -168,7 +172,8 @@ public final class PoolMember implements AutoCloseable {
                         resourcePressure::isMemoryForVectorsLow,
                         resourcePressure::isMemoryForVectorsLowFor,
                         locals::catalogue,
-                        router::groupOf));
+                        router::groupOf),
+                new StorageQuotas(locals::catalogue, accounts, router, parts.scheduler()::nowMillis));
     }
 
     private Tables newTables() {
@@ -208,7 +213,7 @@ public final class PoolMember implements AutoCloseable {
                 parts.placements()::poolVersion,
                 parts.scheduler(),
                 new Admission(
-                        parts.scheduler(), machine.processors(), parts.cpus().load()),
+                        parts.scheduler(), machine.processors(), parts.cpus().load(), accounts),
                 new ReadThreads(
                         newPool("read", threads.smallReads(), READS_WAITING_MAX),
                         newPool("scan", threads.largeReads(), READS_WAITING_MAX),

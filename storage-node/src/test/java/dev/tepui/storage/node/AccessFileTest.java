@@ -7,6 +7,7 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Issuer;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,9 @@ class AccessFileTest {
         assertThat(settings.mode()).isEqualTo(Mode.REQUIRED);
         assertThat(settings.keys())
                 .containsExactly(
-                        new StaticKey("AKIA1", "s1", "shop", "orders"), new StaticKey("AKIA2", "s2", null, null));
+                        new StaticKey("AKIA1", "s1", "shop", "orders"),
+                        new StaticKey("AKIA2", "s2", null, null),
+                        new StaticKey(new Account("111111111111"), "AKIA3", "s3", null, null));
         assertThat(settings.sessionKeys())
                 .extracting(AccessSettings.SessionKey::number)
                 .containsExactly(2, 1);

@@ -4,8 +4,10 @@ import dev.tepui.storage.api.access.signature.RequestHead;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.task.Stages;
@@ -13,6 +15,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -117,14 +120,19 @@ public final class AccessGate {
      * Authorizes the stored request of a running job again, as {@link Authorization#permit} does, if that is enforced.
      */
     public CompletionStage<PlanAuthorizer> reauthorize(Call call, Operations.Entry entry) {
-        if (parts.settings().get().mode() != Mode.REQUIRED) {
+        Mode mode = parts.settings().get().mode();
+        ApiError denial = denialOfAccount(call.caller(), mode);
+        if (denial != null) {
+            return CompletableFuture.failedFuture(denial);
+        }
+        if (mode != Mode.REQUIRED) {
             return CompletableFuture.completedFuture(null);
         }
         return call.caller().principal() instanceof Principal.Anonymous
                 ? CompletableFuture.failedFuture(ApiError.of(
                         ApiError.Type.ACCESS_DENIED,
                         "An unauthenticated client started the job, and the pool now requires authentication"))
-                : parts.authorization().permit(call, entry);
+                : ifActive(call.caller(), tenants -> parts.authorization().permit(call, entry));
     }
 
     /**
@@ -150,13 +158,44 @@ public final class AccessGate {
             Supplier<CompletionStage<CredentialEndpoint.Response>> asked) {
         limit.check(unknownPeer.address(), () -> LOGIN);
         String userAgent = head.get().header("user-agent");
-        return asked.get().thenApply(response -> {
+        return awaitTenantsOfKeys().thenCompose(known -> asked.get()).thenApply(response -> {
             if (response.principal() == null) {
                 limit.recordFailure(unknownPeer.address(), LOGIN, LOGIN_FAILED);
             }
             audit.write(new AuditLog.Login(unknownPeer, action, requestId, userAgent, response));
             return response;
         });
+    }
+
+    /** A tenant must never be served without authorization. Null if the caller may be served. */
+    private static ApiError denialOfAccount(Caller caller, Mode mode) {
+        Account account = caller.principal().account();
+        return account.isTenant() && mode != Mode.REQUIRED ? notShared(account) : null;
+    }
+
+    private static ApiError notShared(Account account) {
+        return ApiError.of(ApiError.Type.ACCESS_DENIED, Tenants.notShared(account));
+    }
+
+    /** Only the latest registry can deny an account, because a restarted member may not know it yet. */
+    private <T> CompletionStage<T> ifActive(Caller caller, Function<Tenants, CompletionStage<T>> decision) {
+        Account account = caller.principal().account();
+        Tenants known = parts.authorization().tenants();
+        return known.isActive(account)
+                ? decision.apply(known)
+                : parts.authorization()
+                        .latestTenants()
+                        .thenCompose(latest -> latest.isActive(account)
+                                ? decision.apply(latest)
+                                : CompletableFuture.failedFuture(notShared(account)));
+    }
+
+    /** A login on a member that does not know a tenant yet would start a session in the owner's account. */
+    private CompletionStage<?> awaitTenantsOfKeys() {
+        Tenants known = parts.authorization().tenants();
+        return parts.settings().get().keys().stream().allMatch(key -> known.isActive(key.account()))
+                ? PERMITTED
+                : parts.authorization().latestTenants();
     }
 
     /** The access check of one request. Not thread-safe: use it from one thread at a time. */
@@ -218,13 +257,18 @@ public final class AccessGate {
                     throw rejection;
                 }
                 caller = as(claim.verify(received));
-                return caller;
             } catch (ApiError rejected) {
                 String named = AuthorizationHeader.accessKeyId(head);
                 caller = as(new Principal.Anonymous(named));
                 reject(caller, limited(rejected, named));
                 return unknownPeer;
             }
+            ApiError denial = denialOfAccount(caller, mode);
+            if (denial != null) {
+                rejections.rejected(caller, operation, denial, false);
+                throw denial;
+            }
+            return caller;
         }
 
         private Caller as(Principal principal) {
@@ -246,8 +290,13 @@ public final class AccessGate {
             if (mode == Mode.NONE) {
                 return PERMITTED;
             }
-            CompletableFuture<PlanAuthorizer> decided =
-                    parts.authorization().permit(call, entry).toCompletableFuture();
+            CompletableFuture<PlanAuthorizer> decided = ifActive(call.caller(), tenants -> {
+                        if (mode == Mode.REQUIRED) {
+                            call.widenScope(tenants);
+                        }
+                        return parts.authorization().permit(call, entry);
+                    })
+                    .toCompletableFuture();
             boolean startsAfterwards = mode == Mode.REQUIRED || decided.isDone();
             return enforce(call.caller(), decided.thenAccept(authorizer -> {
                 if (authorizer != null && startsAfterwards) {
@@ -265,7 +314,9 @@ public final class AccessGate {
         public CompletionStage<Void> permit(ItemAccessKind use, String tableOrNull) {
             return mode == Mode.NONE
                     ? PERMITTED
-                    : enforce(caller, parts.authorization().permit(caller, use, tableOrNull));
+                    : enforce(
+                            caller,
+                            ifActive(caller, tenants -> parts.authorization().permit(caller, use, tableOrNull)));
         }
 
         private CompletionStage<Void> enforce(Caller asking, CompletionStage<Void> decided) {

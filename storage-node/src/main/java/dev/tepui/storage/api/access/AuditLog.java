@@ -245,14 +245,18 @@ public final class AuditLog {
             case Principal.Anonymous unknownPeer -> out.member("type", "Unknown");
             case Principal.Root root ->
                 out.member("type", "Root")
-                        .member("principalId", Principal.ACCOUNT)
+                        .member("principalId", principal.account().id())
                         .member("arn", root.arn());
             case Principal.ServiceAccount account ->
                 out.member("type", "AssumedRole")
                         .member("principalId", account.user())
                         .member("arn", account.arn());
         }
-        out.member("accountId", principal instanceof Principal.Anonymous ? null : Principal.ACCOUNT)
+        out.member(
+                        "accountId",
+                        principal instanceof Principal.Anonymous
+                                ? null
+                                : principal.account().id())
                 .member("accessKeyId", principal.accessKeyId())
                 .endObject();
     }

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,5 +32,15 @@ public interface Authorization {
      */
     default CompletionStage<Void> permit(Caller caller, ItemAccessKind use, String tableOrNull) {
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** The pool's tenants, as far as this member knows them. */
+    default Tenants tenants() {
+        return Tenants.NONE;
+    }
+
+    /** Brings {@link #tenants} up to date. */
+    default CompletionStage<Tenants> latestTenants() {
+        return CompletableFuture.completedFuture(tenants());
     }
 }

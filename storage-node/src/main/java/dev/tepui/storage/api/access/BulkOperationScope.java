@@ -22,7 +22,11 @@ final class BulkOperationScope {
     /** Returns the permissions for the job's table. An unknown job still requires them for all tables. */
     static List<RequiredPermission> narrow(List<RequiredPermission> wanted, Call call, Catalogue catalogue) {
         Job job = catalogue.jobs().get(BulkOperationArn.idIn(call.request()));
-        String table = job != null && job.work() instanceof BulkPut put ? put.tableName() : null;
+        String table = job != null
+                        && job.work() instanceof BulkPut put
+                        && call.account().owns(put.tableName())
+                ? put.tableName()
+                : null;
         return wanted.stream()
                 .map(demand -> new RequiredPermission(demand.action(), demand.resource(), table, demand.right()))
                 .toList();

@@ -98,7 +98,7 @@ public final class GrantCache {
     private final PoolVersion version;
     private final Map<CacheKey, Decision> known = new ConcurrentHashMap<>();
 
-    /** Keyed by {@link ServiceAccount#user}. Also the lock for its contents. */
+    /** Keyed by {@link #queueOf}. Also the lock for its contents. */
     private final Map<String, PendingReviews> questions = new LinkedHashMap<>();
 
     /** When the operator failed to respond to the last review; {@link #RESPONDED} if it responded. */
@@ -155,7 +155,7 @@ public final class GrantCache {
     CompletionStage<Boolean> ask(ServiceAccount who, Grant grant) {
         CompletableFuture<Boolean> response;
         synchronized (questions) {
-            PendingReviews own = questions.computeIfAbsent(who.user(), user -> new PendingReviews());
+            PendingReviews own = questions.computeIfAbsent(queueOf(who), user -> new PendingReviews());
             response = own.sent.get(grant);
             if (response == null && own.waiting.size() >= WAITING_MAX && !own.waiting.containsKey(grant)) {
                 return CompletableFuture.failedFuture(ApiError.throttling(
@@ -169,16 +169,21 @@ public final class GrantCache {
         return response;
     }
 
+    /** A batch is reviewed in the namespace of one account. */
+    private static String queueOf(ServiceAccount who) {
+        return who.account().qualify(who.user());
+    }
+
     /** Sends the queued reviews, unless a batch is already in flight. */
     private void send(ServiceAccount who) {
         Map<Grant, CompletableFuture<Boolean>> batch = new LinkedHashMap<>();
         synchronized (questions) {
-            PendingReviews own = questions.get(who.user());
+            PendingReviews own = questions.get(queueOf(who));
             if (own == null || !own.sent.isEmpty()) {
                 return;
             }
             if (own.waiting.isEmpty()) {
-                questions.remove(who.user());
+                questions.remove(queueOf(who));
                 return;
             }
             own.waiting.entrySet().stream()
@@ -189,7 +194,7 @@ public final class GrantCache {
         }
         learn(who, List.copyOf(batch.keySet())).whenComplete((done, fault) -> {
             synchronized (questions) {
-                questions.get(who.user()).sent = Map.of();
+                questions.get(queueOf(who)).sent = Map.of();
             }
             batch.forEach((grant, question) -> {
                 Boolean allowed = effectiveDecision(known.get(CacheKey.of(who, grant)));

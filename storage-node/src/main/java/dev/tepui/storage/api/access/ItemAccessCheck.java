@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.access;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
@@ -28,9 +29,12 @@ record ItemAccessCheck(GrantCache rights, ServiceAccount who, ItemAccessKind use
             return CompletableFuture.completedFuture(null);
         }
         // Only a caller with the permission on all tables learns that the name is invalid.
-        String known = TableName.isValid(name) ? name : null;
+        boolean isValid = TableName.isValid(Account.localName(name));
         return permit(
-                use.rights().stream().map(right -> new Grant(right, known)).toList(), "table " + name);
+                use.rights().stream()
+                        .map(right -> isValid ? new Grant(right, name) : Grant.onAll(right, who.account()))
+                        .toList(),
+                "table " + name);
     }
 
     /** Completes if the ServiceAccount may access the items of any of the given tables. */
@@ -40,7 +44,7 @@ record ItemAccessCheck(GrantCache rights, ServiceAccount who, ItemAccessKind use
         }
         List<Grant> grants = new ArrayList<>();
         for (Permission right : use.rights()) {
-            grants.add(new Grant(right, null));
+            grants.add(Grant.onAll(right, who.account()));
             tables.forEach(table -> grants.add(new Grant(right, table.name())));
         }
         return permit(grants, "any table");

@@ -1,19 +1,22 @@
 package dev.tepui.storage.api.access;
 
+import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Tenants;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
 import dev.tepui.storage.model.policy.Verdict;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -29,6 +32,28 @@ import java.util.function.Supplier;
  */
 public final class RequestAuthorizer implements Authorization {
     private static final CompletableFuture<Void> PERMITTED = CompletableFuture.completedFuture(null);
+
+    /** The operations that a policy can allow to another account. Source: the DynamoDB Developer Guide. */
+    private static final Set<String> CROSS_ACCOUNT = Set.of(
+            "BatchGetItem",
+            "BatchWriteItem",
+            "DeleteItem",
+            "DeleteTable",
+            "DescribeStream",
+            "DescribeTable",
+            "GetItem",
+            "GetRecords",
+            "GetShardIterator",
+            "ListTagsOfResource",
+            "PutItem",
+            "Query",
+            "Scan",
+            "TagResource",
+            "TransactGetItems",
+            "TransactWriteItems",
+            "UntagResource",
+            "UpdateItem",
+            "UpdateTable");
 
     private final RequiredPermissions demands;
     private final GrantCache rights;
@@ -57,6 +82,16 @@ public final class RequestAuthorizer implements Authorization {
     }
 
     @Override
+    public Tenants tenants() {
+        return known.get().tenants();
+    }
+
+    @Override
+    public CompletionStage<Tenants> latestTenants() {
+        return latest.get().thenApply(Catalogue::tenants);
+    }
+
+    @Override
     public CompletionStage<PlanAuthorizer> permit(Call call, Operations.Entry entry) {
         if (call.caller().principal() instanceof Principal.Anonymous) {
             return CompletableFuture.completedFuture(null);
@@ -80,6 +115,13 @@ public final class RequestAuthorizer implements Authorization {
 
     private CompletionStage<PlanAuthorizer> authorizeRequest(
             Call call, String operation, List<RequiredPermission> wanted, Catalogue catalogue) {
+        for (RequiredPermission demand : wanted) {
+            if (demand.isForeignTo(call.caller().principal())
+                    && !(CROSS_ACCOUNT.contains(operation)
+                            && catalogue.tenants().isActive(Account.of(demand.table())))) {
+                throw notGranted(call.caller().principal(), demand);
+            }
+        }
         RequestPolicies policies =
                 new RequestPolicies(operation, call, catalogue, epochMillis.getAsLong(), demands.hasPlans(operation));
         return decide(call.caller().principal(), wanted, policies)
@@ -105,10 +147,9 @@ public final class RequestAuthorizer implements Authorization {
         }
         Catalogue catalogue = known.get();
         if (tableOrNull == null) {
-            return new ItemAccessCheck(rights, who, use)
-                    .permit(catalogue.tables().values());
+            return new ItemAccessCheck(rights, who, use).permit(catalogue.tablesOf(who.account()));
         }
-        String name = TableName.resolve(tableOrNull);
+        String name = AccountScope.confinedTo(who.account()).table(tableOrNull);
         return catalogue.get(name) != null
                 ? new ItemAccessCheck(rights, who, use).permit(name, catalogue.get(name))
                 : latest.get()
@@ -120,6 +161,9 @@ public final class RequestAuthorizer implements Authorization {
         List<RequiredPermission> unsettled = null;
         for (RequiredPermission demand : wanted) {
             Verdict ofResource = policies.ofResource(demand);
+            if (demand.isForeignTo(caller) && (ofResource == Verdict.SILENT || ofResource == Verdict.DENIED)) {
+                throw notGranted(caller, demand);
+            }
             if (ofResource == Verdict.DENIED) {
                 throw denied(caller, demand, "with an explicit deny in a resource-based policy");
             }
@@ -127,7 +171,7 @@ public final class RequestAuthorizer implements Authorization {
                 continue;
             }
             boolean needsNoRight = ofResource != Verdict.SILENT || demand.right() == null;
-            Boolean allowed = needsNoRight ? Boolean.TRUE : rights.cachedDecision(who, grant(demand));
+            Boolean allowed = needsNoRight ? Boolean.TRUE : rights.cachedDecision(who, grant(who, demand));
             if (Boolean.FALSE.equals(allowed)) {
                 throw denied(who, demand, allowedByNo("identity-based", demand));
             }
@@ -159,7 +203,7 @@ public final class RequestAuthorizer implements Authorization {
     private CompletionStage<Void> ask(
             ServiceAccount who, List<RequiredPermission> unsettled, RequestPolicies policies) {
         CompletableFuture<?>[] responses = unsettled.stream()
-                .map(demand -> rights.ask(who, grant(demand)).thenAccept(allowed -> {
+                .map(demand -> rights.ask(who, grant(who, demand)).thenAccept(allowed -> {
                     if (!allowed) {
                         throw denied(who, demand, allowedByNo("identity-based", demand));
                     }
@@ -170,12 +214,19 @@ public final class RequestAuthorizer implements Authorization {
                 .thenRun(() -> unsettled.forEach(demand -> checkSession(who, demand, policies, false)));
     }
 
-    private static Grant grant(RequiredPermission demand) {
-        return new Grant(demand.right(), demand.right().isOfOneTable() ? demand.table() : null);
+    private static Grant grant(ServiceAccount who, RequiredPermission demand) {
+        return demand.right().isOfOneTable() && demand.table() != null
+                ? new Grant(demand.right(), demand.table())
+                : Grant.onAll(demand.right(), who.account());
     }
 
     private static String allowedByNo(String kind, RequiredPermission demand) {
         return "because no " + kind + " policy allows the " + demand.action() + " action";
+    }
+
+    /** The only denial across accounts, so that it reveals nothing about the table or its account. */
+    private static ApiError notGranted(Principal who, RequiredPermission demand) {
+        return denied(who, demand, allowedByNo("resource-based", demand));
     }
 
     private static ApiError denied(Principal who, RequiredPermission demand, String why) {

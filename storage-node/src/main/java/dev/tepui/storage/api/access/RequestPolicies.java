@@ -96,13 +96,15 @@ public final class RequestPolicies {
         Policy parsed = PolicyCache.OF_RESOURCES.get(policy);
         // A new table gets the policy of its manifest unchecked. During an upgrade, deny as the older members do.
         boolean isPremature = demand.plan() == null && !parsed.isSupportedBy(catalogue.poolVersion());
-        return isPremature ? Verdict.DENIED : ask(parsed, demand);
+        return isPremature
+                ? Verdict.DENIED
+                : ask(parsed, demand, demand.isForeignTo(call.caller().principal()));
     }
 
     /** The verdict of the caller's session policy; ALLOWED if there is none. */
     Verdict ofSession(RequiredPermission demand) {
         Policy policy = sessionPolicy(call);
-        return policy == null ? Verdict.ALLOWED : ask(policy, demand);
+        return policy == null ? Verdict.ALLOWED : ask(policy, demand, false);
     }
 
     /** The session policy of a request's caller, or null. */
@@ -119,10 +121,10 @@ public final class RequestPolicies {
         return demand.table() == null ? null : catalogue.get(demand.table());
     }
 
-    private Verdict ask(Policy policy, RequiredPermission demand) {
+    private Verdict ask(Policy policy, RequiredPermission demand, boolean crossesAccounts) {
         RequestConditionKeys keys = new RequestConditionKeys(context, demand, tableOf(demand), awaitsPlans);
-        Verdict verdict =
-                policy.verdict(new PolicyRequest(call.caller().principal(), demand.action(), demand.resource(), keys));
+        Verdict verdict = policy.verdict(new PolicyRequest(
+                call.caller().principal(), demand.action(), demand.resource(), keys, crossesAccounts));
         needsPlans |= keys.needsPlan();
         return verdict;
     }

@@ -12,6 +12,7 @@ import static dev.tepui.storage.model.identity.Permission.READ_ITEMS;
 import static dev.tepui.storage.model.identity.Permission.UPDATE_TABLE;
 import static dev.tepui.storage.model.identity.Permission.WRITE_ITEMS;
 
+import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.CompiledStatement;
 import dev.tepui.storage.api.operation.ItemPlan;
@@ -19,6 +20,7 @@ import dev.tepui.storage.api.operation.ItemPlan.Kind;
 import dev.tepui.storage.api.partiql.ParsedStatement;
 import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.policy.Policy;
@@ -51,7 +53,7 @@ final class RequiredPermissions {
     /** Derives the required permissions from a request. {@code action} is the IAM action of its operation. */
     @FunctionalInterface
     private interface Reader {
-        List<RequiredPermission> read(String action, Structure request);
+        List<RequiredPermission> read(String action, Structure request, AccountScope scope);
     }
 
     private record Entry(String action, Reader reader) {}
@@ -60,15 +62,14 @@ final class RequiredPermissions {
     /** The operations whose compiled plans are authorized. */
     private final Set<String> planned = new HashSet<>(PARTIQL);
 
-    /** The ARN prefix of tables and their subresources. */
-    private final String arnStart;
+    private final String region;
 
     /** @param region the region in ARNs */
     RequiredPermissions(String region) {
-        arnStart = ResourceArns.of(region, TABLE);
+        this.region = region;
         items();
         planned.addAll(entries.keySet());
-        bulkPuts(region);
+        bulkPuts();
         tables();
         regions();
         copies();
@@ -83,7 +84,7 @@ final class RequiredPermissions {
      */
     List<RequiredPermission> of(String operation, Call call) {
         if (PARTIQL.contains(operation)) {
-            return statements(call.statements());
+            return statements(call.statements(), call.scope());
         }
         Entry entry = entries.get(operation);
         if (entry == null) {
@@ -92,9 +93,10 @@ final class RequiredPermissions {
         Reader reader = needsTagResource(operation, call)
                 ? both(
                         entry.reader(),
-                        (same, request) -> table("TableName", null).read(DYNAMODB + "TagResource", request))
+                        (same, request, scope) ->
+                                table("TableName", null).read(DYNAMODB + "TagResource", request, scope))
                 : entry.reader();
-        return reader.read(entry.action(), call.request());
+        return reader.read(entry.action(), call.request(), call.scope());
     }
 
     /**
@@ -166,18 +168,21 @@ final class RequiredPermissions {
     }
 
     /** Like an import, a bulk put reads the pool's buckets. See also {@link BulkOperationScope}. */
-    private void bulkPuts(String region) {
-        String all = BulkOperationArn.of(region, ALL);
-        Function<Permission, Reader> ofJob = right -> (action, request) -> List.of(new RequiredPermission(
-                action, BulkOperationArn.of(region, BulkOperationArn.idIn(request)), null, right));
+    private void bulkPuts() {
+        Function<AccountScope, String> all = scope -> BulkOperationArn.of(region, scope.account(), ALL);
+        Function<Permission, Reader> ofJob = right -> (action, request, scope) -> List.of(new RequiredPermission(
+                action, BulkOperationArn.of(region, scope.account(), BulkOperationArn.idIn(request)), null, right));
         put("CancelBulkOperation", ofJob.apply(WRITE_ITEMS));
         put("DescribeBulkOperation", ofJob.apply(GET_TABLE));
-        put("ListBulkOperations", (action, request) -> List.of(new RequiredPermission(action, all, null, LIST_TABLES)));
+        put(
+                "ListBulkOperations",
+                (action, request, scope) ->
+                        List.of(new RequiredPermission(action, all.apply(scope), null, LIST_TABLES)));
         put(
                 "StartBulkPutItems",
-                (action, request) -> List.of(
-                        new RequiredPermission(DYNAMODB + "StartBulkOperation", all, null, READ_ITEMS),
-                        demand(BULK_PUT_ITEMS, nameOf(request.string("TableName")), WRITE_ITEMS)));
+                (action, request, scope) -> List.of(
+                        new RequiredPermission(DYNAMODB + "StartBulkOperation", all.apply(scope), null, READ_ITEMS),
+                        demand(BULK_PUT_ITEMS, scope.table(request.string("TableName")), WRITE_ITEMS)));
         planned.add("StartBulkPutItems");
     }
 
@@ -225,9 +230,10 @@ final class RequiredPermissions {
     }
 
     private Reader ifReplica(String action, Permission right) {
-        return (name, request) -> request.structures("ReplicaUpdates").stream().anyMatch(update -> update.has(action))
-                ? table("TableName", right).read(name, request)
-                : List.of();
+        return (name, request, scope) ->
+                request.structures("ReplicaUpdates").stream().anyMatch(update -> update.has(action))
+                        ? table("TableName", right).read(name, request, scope)
+                        : List.of();
     }
 
     /** Copying items to a place that others control requires the permission to read them. */
@@ -253,16 +259,16 @@ final class RequiredPermissions {
 
     private void streams() {
         put("DescribeStream", arn("StreamArn", READ_ITEMS));
-        put("GetRecords", (action, request) -> {
+        put("GetRecords", (action, request, scope) -> {
             String stream = StreamOperations.streamOf(request.string("ShardIterator"));
-            return stream == null ? List.of() : one(action, stream, READ_ITEMS);
+            return stream == null ? List.of() : one(action, scope.returned(stream), READ_ITEMS);
         });
         put("GetShardIterator", arn("StreamArn", READ_ITEMS));
         put(
                 "ListStreams",
-                (action, request) -> request.has("TableName")
-                        ? one(action, nameOf(request.string("TableName")) + "/stream/*", READ_ITEMS)
-                        : all(LIST_TABLES).read(action, request));
+                (action, request, scope) -> request.has("TableName")
+                        ? one(action, scope.table(request.string("TableName")) + "/stream/*", READ_ITEMS)
+                        : all(LIST_TABLES).read(action, request, scope));
     }
 
     private void scaling() {
@@ -292,41 +298,43 @@ final class RequiredPermissions {
 
     /** The table that a request member specifies by name or ARN. */
     private Reader table(String member, Permission right) {
-        return (action, request) -> one(action, nameOf(request.string(member)), right);
+        return (action, request, scope) -> one(action, scope.table(request.string(member)), right);
     }
 
     private Reader ifPresent(String member, Permission right) {
-        return (action, request) -> request.has(member) ? table(member, right).read(action, request) : List.of();
+        return (action, request, scope) ->
+                request.has(member) ? table(member, right).read(action, request, scope) : List.of();
     }
 
     /**
      * The table that a request member specifies. If the member is absent, requires the permission to list all tables.
      */
     private Reader tableOrAll(String member, Permission right) {
-        return (action, request) ->
-                (request.has(member) ? table(member, right) : all(LIST_TABLES)).read(action, request);
+        return (action, request, scope) ->
+                (request.has(member) ? table(member, right) : all(LIST_TABLES)).read(action, request, scope);
     }
 
     private static Reader all(Permission right) {
-        return (action, request) -> List.of(new RequiredPermission(action, ALL, null, right));
+        return (action, request, scope) -> List.of(new RequiredPermission(action, ALL, null, right));
     }
 
     private static Reader both(Reader one, Reader other) {
-        return (action, request) -> {
-            List<RequiredPermission> demands = new ArrayList<>(one.read(action, request));
-            demands.addAll(other.read(action, request));
+        return (action, request, scope) -> {
+            List<RequiredPermission> demands = new ArrayList<>(one.read(action, request, scope));
+            demands.addAll(other.read(action, request, scope));
             return demands;
         };
     }
 
     /** A table or one of its subresources, specified by ARN. */
     private Reader arn(String member, Permission right) {
-        return (action, request) -> one(action, pathIn(request.string(member)), right);
+        return (action, request, scope) ->
+                one(action, scope.accountIn(request.string(member)).qualify(pathIn(request.string(member))), right);
     }
 
     private Reader index(Permission right) {
-        return (action, request) ->
-                one(action, path(nameOf(request.string("TableName")), request.string("IndexName")), right);
+        return (action, request, scope) ->
+                one(action, path(scope.table(request.string("TableName")), request.string("IndexName")), right);
     }
 
     private static String path(String table, String indexOrNull) {
@@ -334,22 +342,22 @@ final class RequiredPermissions {
     }
 
     private Reader batch(Permission right) {
-        return (action, request) -> ((Map<?, ?>) request.get("RequestItems"))
+        return (action, request, scope) -> ((Map<?, ?>) request.get("RequestItems"))
                 .keySet().stream()
-                        .map(table -> demand(action, nameOf((String) table), right))
+                        .map(table -> demand(action, scope.table((String) table), right))
                         .toList();
     }
 
     /** Each action of a transaction requires the same permission as a standalone request. */
     private Reader transaction() {
-        return (action, request) -> {
+        return (action, request, scope) -> {
             List<RequiredPermission> demands = new ArrayList<>();
             for (Structure item : request.structures("TransactItems")) {
                 item.present().forEachRemaining(member -> {
                     boolean reads = member.name().equals("Get") || member.name().equals("ConditionCheck");
                     demands.add(demand(
                             DYNAMODB + member.name() + "Item",
-                            nameOf(item.structure(member.name()).string("TableName")),
+                            scope.table(item.structure(member.name()).string("TableName")),
                             reads ? READ_ITEMS : WRITE_ITEMS));
                 });
             }
@@ -361,20 +369,20 @@ final class RequiredPermissions {
      * An invalid statement requires nothing, because it is rejected for every caller. The exception is one that names
      * an index: its error reveals the key schema of the index, so it requires the permission to read that.
      */
-    private List<RequiredPermission> statements(List<CompiledStatement> statements) {
+    private List<RequiredPermission> statements(List<CompiledStatement> statements, AccountScope scope) {
         List<RequiredPermission> demands = new ArrayList<>();
         for (CompiledStatement compiled : statements) {
             if (compiled.isValid()) {
-                demands.add(statement(compiled.statement()));
+                demands.add(statement(compiled.statement(), scope));
             } else if (compiled.namedIndex() instanceof ParsedStatement.NamedIndex(String table, String index)) {
-                demands.add(statement(Kind.READ, path(nameOf(table), index)));
+                demands.add(statement(Kind.READ, path(scope.table(table), index)));
             }
         }
         return demands;
     }
 
-    private RequiredPermission statement(Statement statement) {
-        String table = nameOf(statement.table());
+    private RequiredPermission statement(Statement statement, AccountScope scope) {
+        String table = scope.table(statement.table());
 
         return switch (statement) {
             case Statement.Select select -> statement(Kind.READ, path(table, select.index()));
@@ -385,38 +393,38 @@ final class RequiredPermissions {
         };
     }
 
-    private List<RequiredPermission> createTable(String action, Structure request) {
+    private List<RequiredPermission> createTable(String action, Structure request, AccountScope scope) {
         Reader create = table("TableName", CREATE_TABLE);
         return request.has("ResourcePolicy")
                 ? both(
                                 create,
-                                (same, with) ->
-                                        table("TableName", UPDATE_TABLE).read(DYNAMODB + "PutResourcePolicy", with))
-                        .read(action, request)
-                : create.read(action, request);
+                                (same, with, names) -> table("TableName", UPDATE_TABLE)
+                                        .read(DYNAMODB + "PutResourcePolicy", with, names))
+                        .read(action, request, scope)
+                : create.read(action, request, scope);
     }
 
-    private List<RequiredPermission> importedTable(String action, Structure request) {
-        return table("TableName", CREATE_TABLE).read(action, request.structure("TableCreationParameters"));
+    private List<RequiredPermission> importedTable(String action, Structure request, AccountScope scope) {
+        return table("TableName", CREATE_TABLE).read(action, request.structure("TableCreationParameters"), scope);
     }
 
     /** The scaled resource: a table or one of its indexes. */
     private Reader scaled(Permission right) {
-        return (action, request) -> request.has("ResourceId")
-                ? List.of(scaled(action, request.string("ResourceId"), right))
-                : all(LIST_TABLES).read(action, request);
+        return (action, request, scope) -> request.has("ResourceId")
+                ? List.of(scaled(action, request.string("ResourceId"), right, scope))
+                : all(LIST_TABLES).read(action, request, scope);
     }
 
-    private List<RequiredPermission> describeTargets(String action, Structure request) {
+    private List<RequiredPermission> describeTargets(String action, Structure request, AccountScope scope) {
         List<String> ids = request.stringList("ResourceIds");
         return ids.isEmpty()
-                ? all(LIST_TABLES).read(action, request)
-                : ids.stream().map(id -> scaled(action, id, GET_TABLE)).toList();
+                ? all(LIST_TABLES).read(action, request, scope)
+                : ids.stream().map(id -> scaled(action, id, GET_TABLE, scope)).toList();
     }
 
-    private static RequiredPermission scaled(String action, String resourceId, Permission right) {
+    private static RequiredPermission scaled(String action, String resourceId, Permission right, AccountScope scope) {
         String path = resourceId.startsWith(TABLE) ? resourceId.substring(TABLE.length()) : "";
-        return new RequiredPermission(action, ALL, tableIn(path), right);
+        return new RequiredPermission(action, ALL, tableIn(scope.account().qualify(path)), right);
     }
 
     private List<RequiredPermission> one(String action, String path, Permission right) {
@@ -425,11 +433,7 @@ final class RequiredPermissions {
 
     /** {@code path} is the table name, followed by the rest of the ARN for a subresource. */
     private RequiredPermission demand(String action, String path, Permission right) {
-        return new RequiredPermission(action, arnStart + path, tableIn(path), right);
-    }
-
-    private static String nameOf(String nameOrArn) {
-        return TableName.resolve(nameOrArn);
+        return new RequiredPermission(action, ResourceArns.ofTable(region, path), tableIn(path), right);
     }
 
     /** The table name starts at the same position in the ARNs of a table and of all its subresources. */
@@ -445,6 +449,6 @@ final class RequiredPermissions {
     private static String tableIn(String path) {
         int end = path.indexOf('/');
         String name = end < 0 ? path : path.substring(0, end);
-        return TableName.isValid(name) ? name : null;
+        return TableName.isValid(Account.localName(name)) ? name : null;
     }
 }

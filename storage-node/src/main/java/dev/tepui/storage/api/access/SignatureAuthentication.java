@@ -190,8 +190,9 @@ public final class SignatureAuthentication implements Authentication {
 
     private static Principal principal(StaticKey key) {
         return key.serviceAccount() == null
-                ? new Principal.Root(key.id())
-                : new Principal.ServiceAccount(key.namespace(), key.serviceAccount(), key.id(), key.id(), null);
+                ? new Principal.Root(key.account(), key.id())
+                : new Principal.ServiceAccount(
+                        key.account(), key.namespace(), key.serviceAccount(), key.id(), key.id(), null);
     }
 
     /** Null if there is none. Elixir's ExAws sends an empty header, and signs the real hash. */

@@ -57,7 +57,7 @@ record BackupDescription(TableDescription tables) {
     void writeSummary(JsonOutput out, Backup backup) {
         Table table = backup.table();
         out.beginObject()
-                .member("TableName", table.name())
+                .member("TableName", table.localName())
                 .member("TableId", table.id())
                 .member("TableArn", tables.arn(table));
         writeMembers(out, backup, backup.status().name());
@@ -69,7 +69,7 @@ record BackupDescription(TableDescription tables) {
         TableDefinition definition = table.definition();
         out.name("SourceTableDetails")
                 .beginObject()
-                .member("TableName", table.name())
+                .member("TableName", table.localName())
                 .member("TableId", table.id())
                 .member("TableArn", tables.arn(table))
                 .member("TableSizeBytes", backup.bytes());

@@ -33,7 +33,7 @@ record BackupLookup(Tables tables, LongSupplier epochMillis) {
     /** Finds the backup that a request's BackupArn refers to. Fails if there is none. */
     CompletionStage<Backup> backup(Call call) {
         String arn = call.request().string("BackupArn");
-        BackupArn name = BackupArn.parse(arn);
+        BackupArn name = BackupArn.parse(call.scope(), arn);
         return tables.latest().thenApply(catalogue -> {
             Backup backup = find(catalogue, name);
             if (backup == null) {

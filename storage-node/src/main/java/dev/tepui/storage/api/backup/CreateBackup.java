@@ -5,14 +5,13 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.catalogue.Backups;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.concurrent.CompletionStage;
 
 /** CreateBackup: starts a backup of a table. Clients poll DescribeBackup for completion. */
 record CreateBackup(BackupLookup lookup, Backups backups, BackupDescription description) implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        return lookup.table(call, TableName.of(call.request()))
+        return lookup.table(call, call.tableName())
                 .thenCompose(table ->
                         backups.begin(table, call.request().string("BackupName"), null, call.attempt("backup")))
                 .thenApply(reply -> {

@@ -14,7 +14,7 @@ record DeleteBackup(BackupLookup lookup, Backups backups, BackupDescription desc
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         String arn = call.request().string("BackupArn");
-        BackupArn name = BackupArn.parse(arn);
+        BackupArn name = BackupArn.parse(call.scope(), arn);
         return lookup.tables()
                 .latest()
                 .thenCompose(catalogue -> {

@@ -4,7 +4,6 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +24,8 @@ record ListBackups(BackupLookup lookup, BackupDescription description) implement
      * @param fromMillis the lower bound of the creation time; inclusive, like {@code toMillis}
      */
     private record Filter(String table, String type, long fromMillis, long toMillis) {
-        static Filter of(Structure request) {
+        static Filter of(Call call) {
+            Structure request = call.request();
             String table = request.string("TableName");
             String type = request.string("BackupType");
             long from = millis(request, "TimeRangeLowerBound", Long.MIN_VALUE);
@@ -34,7 +34,7 @@ record ListBackups(BackupLookup lookup, BackupDescription description) implement
                 throw ApiError.invalidParameter("Time range lower bound must be less than or equal to upper bound");
             }
             return new Filter(
-                    table == null ? null : TableName.resolve(table),
+                    table == null ? null : call.tableName(),
                     type == null ? Backup.Type.USER.name() : type.equals("ALL") ? null : type,
                     from,
                     to);
@@ -57,8 +57,9 @@ record ListBackups(BackupLookup lookup, BackupDescription description) implement
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
         String start = request.string("ExclusiveStartBackupArn");
-        BackupArn after = start == null ? null : BackupArn.parse(start, START + "is not a valid backup arn");
-        Filter filter = Filter.of(request);
+        BackupArn after =
+                start == null ? null : BackupArn.parse(call.scope(), start, START + "is not a valid backup arn");
+        Filter filter = Filter.of(call);
         if (after != null && filter.table() != null && !filter.table().equals(after.table())) {
             throw ApiError.validation("Invalid Request: " + START + "does not match the table name predicate");
         }
@@ -69,6 +70,7 @@ record ListBackups(BackupLookup lookup, BackupDescription description) implement
                     ? catalogue.backups().values()
                     : catalogue.backups().tailMap(after.id() + "\0").values();
             List<Backup> found = rest.stream()
+                    .filter(backup -> call.account().owns(backup.table().name()))
                     .filter(backup -> filter.accepts(backup) && !lookup.hasExpired(backup))
                     .limit(most + 1L)
                     .toList();

@@ -27,7 +27,8 @@ record RestoreRequestHandler(Tables tables, Provisioning provisioning, TableDesc
     CompletionStage<ResponseBody> restore(
             Call call, TableDefinition source, RestoreSource from, RestoreSummary summary) {
         description.encryption().check(call.request(), "SSESpecificationOverride");
-        TableDefinition definition = RestoredTableJson.definition(source, call.request());
+        TableDefinition requested = RestoredTableJson.definition(source, call.request());
+        TableDefinition definition = requested.withName(call.account().qualify(requested.name()));
         return provisioning
                 .restore(definition, from, call.attempt("restore"))
                 .exceptionally(failure -> {

@@ -11,7 +11,6 @@ import dev.tepui.storage.pool.catalogue.RecoveryHistory;
 import dev.tepui.storage.pool.catalogue.RecoveryHistory.Incarnation;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.Structure;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,7 +29,7 @@ record RestoreTableToPointInTime(BackupLookup lookup, Backups backups, RestoreRe
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String source = source(call.request());
+        String source = call.scope().table(source(call.request()));
         long moment = restoreTime(call.request());
         return lookup.tables()
                 .latest()
@@ -87,7 +86,7 @@ record RestoreTableToPointInTime(BackupLookup lookup, Backups backups, RestoreRe
         if (name != null && arn != null) {
             throw ApiError.validation("Invalid Request: Must provide exactly one of: sourceTableArn, sourceTableName");
         }
-        return TableName.resolve(name == null ? arn : name);
+        return name == null ? arn : name;
     }
 
     /** The requested restore time in epoch milliseconds, rounded to a whole second. */

@@ -8,7 +8,6 @@ import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.ContinuousBackupsJson;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.concurrent.CompletionStage;
 
 /** UpdateContinuousBackups: enables or disables point-in-time recovery, through the operator if there is one. */
@@ -18,7 +17,7 @@ record UpdateContinuousBackups(
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         ContinuousBackupsSpecification wanted = ContinuousBackupsJson.read(call.request());
-        return lookup.table(call, TableName.of(call.request())).thenCompose(table -> {
+        return lookup.table(call, call.tableName()).thenCompose(table -> {
             if (!wanted.enabled() && !table.continuousBackups().enabled()) {
                 return description.of(table);
             }

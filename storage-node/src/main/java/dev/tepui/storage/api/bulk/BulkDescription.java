@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.BulkProgress;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.BulkUsage;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.BulkOperationArn;
@@ -19,7 +20,7 @@ record BulkDescription(ApiModel model, String region) {
     private static final String BYTES = "BulkPutBytes";
 
     String arn(Job job) {
-        return BulkOperationArn.of(region, job.id());
+        return BulkOperationArn.of(region, job.account(), job.id());
     }
 
     /** The job's status as DynamoDB names it. */
@@ -55,7 +56,7 @@ record BulkDescription(ApiModel model, String region) {
         out.name("TableDetails")
                 .beginArray()
                 .beginObject()
-                .member("TableName", put.tableName())
+                .member("TableName", Account.localName(put.tableName()))
                 .member("TableId", put.tableId())
                 .endObject()
                 .endArray();
@@ -66,11 +67,13 @@ record BulkDescription(ApiModel model, String region) {
             out.member("TotalInputBytes", progress.input().bytes()).member("ProcessedInputBytes", counts.bytes());
         }
         if (job.status() != Job.Status.RUNNING) {
-            writeUsage(out, put.tableName(), progress.usage());
+            writeUsage(out, Account.localName(put.tableName()), progress.usage());
         }
         if (job.failure() != null) {
             out.member("FailureCode", job.failure().code())
-                    .member("FailureMessage", job.failure().message());
+                    .member(
+                            "FailureMessage",
+                            Account.withLocalNames(job.failure().message()));
         }
         out.endObject().endObject();
     }

@@ -28,7 +28,9 @@ record DescribeBulkOperation(Tables tables, BulkDescription description) impleme
         }
         return tables.latest().thenApply(catalogue -> {
             Job job = catalogue.jobs().get(id);
-            if (job == null || !(job.work() instanceof BulkPut)) {
+            if (job == null
+                    || !(job.work() instanceof BulkPut)
+                    || !job.account().equals(call.account())) {
                 throw ApiError.resourceNotFound(
                         "Requested resource not found: Bulk operation " + id + " does not exist");
             }

@@ -20,7 +20,11 @@ record ListBulkOperations(Tables tables, BulkDescription description) implements
         long most = Objects.requireNonNullElse(request.number("MaxResults"), DEFAULT_RESULTS);
         return tables.latest().thenApply(catalogue -> {
             JobPage page = JobPage.of(
-                    catalogue, "bulk", most, request.string("NextToken"), job -> job.work() instanceof BulkPut);
+                    catalogue,
+                    "bulk",
+                    most,
+                    request.string("NextToken"),
+                    job -> job.work() instanceof BulkPut && job.account().equals(call.account()));
             return out -> {
                 out.beginObject().name("BulkOperationsSummaryList").beginArray();
                 page.jobs().forEach(job -> description.writeSummary(out, job));

@@ -9,10 +9,11 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkProgress;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
@@ -39,7 +40,7 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
         BulkPutRequest request = BulkPutRequest.of(call.request());
         return tables.latest()
                 .thenCompose(catalogue -> {
-                    Job earlier = BulkPut.withToken(catalogue, request.token(), now());
+                    Job earlier = BulkPut.withToken(catalogue, call.account().qualify(request.token()), now());
                     return earlier == null
                             ? begin(call, request, catalogue)
                             : CompletableFuture.completedFuture(earlier);
@@ -58,12 +59,18 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
     }
 
     private CompletionStage<Job> begin(Call call, BulkPutRequest request, Catalogue catalogue) {
-        Table table = catalogue.get(request.table());
+        Table table = catalogue.get(call.tableName());
         if (table == null || table.status() != Table.Status.ACTIVE) {
             throw ApiError.tableNotFound(request.table());
         }
         call.table(table.name());
         checkParameters(call.request());
+        call.scope()
+                .checkDestinations(
+                        Destinations.ofPrefix(
+                                request.input().bucket(), request.input().prefix()),
+                        Destinations.ofFolder(
+                                request.output().bucket(), request.output().prefix()));
         if (!backups.hasObjectStore()) {
             throw invalid("Bulk puts need an object store: set spec.objectStore of the StoragePool");
         }
@@ -73,7 +80,7 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
         BulkPut put = new BulkPut(
                 table.name(),
                 table.id(),
-                request.token(),
+                call.account().qualify(request.token()),
                 request.tier(),
                 request.json(),
                 StoredCallers.encode(call.caller()),
@@ -116,7 +123,7 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
             throw invalid(name + ".S3KeyPrefix is invalid");
         }
         // Descriptions show the pool's account, so a client may send it back. Any other owner cannot be verified.
-        if (location.has("S3BucketOwner") && !location.string("S3BucketOwner").equals(Principal.ACCOUNT)) {
+        if (location.has("S3BucketOwner") && !location.string("S3BucketOwner").equals(Account.OWNER.id())) {
             throw ApiError.unsupported("S3BucketOwner");
         }
     }

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.AttributeList;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores DAX attribute lists in the pool's catalogue. A list's number is returned only when every member can resolve
@@ -35,6 +37,9 @@ public final class CatalogueAttributeLists implements AttributeLists {
 
     /** The maximum size of one list: 28,000 names of ten letters. */
     private static final long LIST_MAX_BYTES = MAX_BYTES / 8;
+
+    /** The maximum total size of one tenant's lists. */
+    private static final long TENANT_MAX_BYTES = MAX_BYTES / 16;
 
     private static final String TOO_MANY = "One or more parameter values were invalid: Items have too many different"
             + " sets of attribute names for DAX clients. Do not use data, such as dates"
@@ -73,10 +78,14 @@ public final class CatalogueAttributeLists implements AttributeLists {
 
     private static void check(Catalogue catalogue, long number) {
         if (catalogue.attributeLists().get(number) == null) {
-            throw ApiError.validation(
-                    "One or more parameter values were invalid: The pool does not know the attribute list " + number
-                            + ". Restart the client if it has cached this list from another pool");
+            throw unknown(number);
         }
+    }
+
+    static ApiError unknown(long number) {
+        return ApiError.validation(
+                "One or more parameter values were invalid: The pool does not know the attribute list " + number
+                        + ". Restart the client if it has cached this list from another pool");
     }
 
     /** {@inheritDoc} Too many lists result in a ValidationException. */
@@ -101,11 +110,12 @@ public final class CatalogueAttributeLists implements AttributeLists {
 
     private CompletionStage<Void> keep(AttributeList list) {
         // Set.copyOf would take quadratic time, because short names have adjacent hash codes.
-        if (new HashSet<>(list.names()).size() < list.names().size()) {
+        if (new HashSet<>(AccountAttributeLists.withFirst(list.names(), Account::localName)).size()
+                < list.names().size()) {
             return CompletableFuture.failedFuture(ApiError.validation(
                     "One or more parameter values were invalid: An attribute list contains a duplicate name"));
         }
-        if (list.bytes() > LIST_MAX_BYTES) {
+        if (list.bytes() > LIST_MAX_BYTES || exceedsTenantShare(list)) {
             return CompletableFuture.failedFuture(ApiError.validation(TOO_MANY));
         }
         // The catalogue enforces the limit too. This check avoids a write for each item that clearly exceeds it.
@@ -125,6 +135,22 @@ public final class CatalogueAttributeLists implements AttributeLists {
                     }
                     return tables.latest().thenAccept(catalogue -> {});
                 });
+    }
+
+    private boolean exceedsTenantShare(AttributeList list) {
+        Account account = Account.of(list.names().getFirst());
+        if (!account.isTenant()) {
+            return false;
+        }
+        // The new list is among those in flight.
+        long bytes = Stream.concat(
+                        tables.current().attributeLists().byNumber().values().stream(), inFlight.keySet().stream())
+                .mapToLong(entry -> entry instanceof AttributeList other
+                                && account.owns(other.names().getFirst())
+                        ? other.bytes()
+                        : 0)
+                .sum();
+        return bytes > TENANT_MAX_BYTES;
     }
 
     private CompletionStage<Void> once(Object wanted, Supplier<CompletionStage<Void>> question) {

@@ -28,6 +28,7 @@ import dev.tepui.storage.api.request.CompletedRequest;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestObserver;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.task.Phase;
 import dev.tepui.storage.task.Timeline;
@@ -107,6 +108,9 @@ final class DaxExchange {
     /** Null until the request is parsed, and for requests that are not operations. */
     private Call call;
 
+    /** Null until the caller is authenticated. Key schemas and attribute lists are always those of this account. */
+    private Account account;
+
     private RequestOrigin origin;
     private RequestAdmission admission;
 
@@ -131,13 +135,14 @@ final class DaxExchange {
                         ? ENDPOINTS_NAME
                         : Methods.lookup(message.method()).name();
         this.visit = authorisation.beginAccessCheck(operation);
-        this.lists = new PendingAttributeLists(parts.names().lists());
+        this.lists = new PendingAttributeLists(
+                new AccountAttributeLists(parts.names().lists(), () -> account));
         this.names = new NameResolver(this::keys, lists, message.memory().parsed());
     }
 
     private KeySchema keys(String name) {
         table = name;
-        return parts.names().keys().apply(name);
+        return parts.names().keys().apply(account.qualify(name));
     }
 
     /** The number of arguments of a method. Throws {@code CborException} for an unknown method number. */
@@ -195,6 +200,7 @@ final class DaxExchange {
             throw ApiError.throttling("Too many concurrent requests");
         }
         Caller caller = visit.authenticate(NOTHING);
+        account = caller.principal().account();
         if (message.rejection() != null) {
             throw message.rejection();
         }

@@ -12,6 +12,7 @@ import dev.tepui.storage.api.request.CompletedRequest;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestObserver;
+import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.task.Phase;
@@ -107,6 +108,9 @@ final class OperationExchange implements RequestOrigin {
         byte[] received = body.received();
         Caller caller = visit == null ? null : visit.authenticate(received);
         if (visit != null && loop.multiRegion.handles(request)) {
+            if (caller.principal().account().isTenant()) {
+                throw ApiError.validation(Tenant.NO_GLOBAL_TABLES);
+            }
             return loop.multiRegion.handle(request, operation, received).toCompletableFuture();
         }
         ContentCoding coding = ContentCoding.named(request.getHeader(HttpHeaders.CONTENT_ENCODING));

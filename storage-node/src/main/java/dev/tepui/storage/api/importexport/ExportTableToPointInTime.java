@@ -5,6 +5,7 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.archive.importexport.ExportFilter;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.Table;
@@ -29,6 +30,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
         check(request);
+        call.scope().checkDestinations(Destinations.ofFolder(request.string("S3Bucket"), request.string("S3Prefix")));
         ExportFilter filter =
                 ExportFilterRules.parse(request, exchanges.backups().poolVersion());
         Groups groups = exchanges.backups().groups();
@@ -36,7 +38,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
                 .tables()
                 .latest()
                 .thenCompose(catalogue -> {
-                    Job repeated = exchanges.findByClientToken(catalogue, request, "export");
+                    Job repeated = exchanges.findByClientToken(catalogue, call, "export");
                     return repeated == null
                             ? groups.repeatAfterSplits(() -> begin(call, catalogue, filter))
                                     .thenApply(ImportExportJobs::begun)
@@ -89,7 +91,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
 
     private CompletionStage<Reply> begin(Call call, Catalogue catalogue, ExportFilter filter) {
         String arn = call.request().string("TableArn");
-        Table table = catalogue.get(TableArn.nameIn(arn));
+        Table table = catalogue.get(call.scope().table(arn));
         if (table == null || table.status() == Table.Status.CREATING || table.status() == Table.Status.LOADING) {
             throw ApiError.backupTableNotFound(arn);
         }

@@ -1,23 +1,24 @@
 package dev.tepui.storage.api.importexport;
 
+import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.TableArn;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The ARN of an export or import. As with table ARNs, the region and account that a client sends are ignored. */
+/** The ARN of an export or import. {@code table} is the stored name. */
 record ImportExportArn(String table, String id) {
     private static final Pattern FORM =
             Pattern.compile("arn:[^:]+:dynamodb:[^:]*:[^:]*:table/([^:/]+)/(export|import)/([^:/]+)");
 
     /** Parses the ARN of an "export" or "import". */
-    static ImportExportArn parse(String arn, String kind) {
+    static ImportExportArn parse(AccountScope scope, String arn, String kind) {
         Matcher matcher = FORM.matcher(arn);
         if (!matcher.matches()
                 || !TableArn.isName(matcher.group(1))
                 || !matcher.group(2).equals(kind)) {
             throw ApiError.validation("Invalid " + Character.toUpperCase(kind.charAt(0)) + kind.substring(1) + " ARN");
         }
-        return new ImportExportArn(matcher.group(1), matcher.group(3));
+        return new ImportExportArn(scope.accountIn(arn).qualify(matcher.group(1)), matcher.group(3));
     }
 }

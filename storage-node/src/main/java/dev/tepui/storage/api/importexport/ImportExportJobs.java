@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.importexport;
 
+import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.archive.bulk.BulkPutRequest;
@@ -9,6 +10,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.Tables;
@@ -61,13 +63,15 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
      *
      * @param kind "export" or "import"
      */
-    Job findByClientToken(Catalogue catalogue, Structure request, String kind) {
+    Job findByClientToken(Catalogue catalogue, Call call, String kind) {
+        Structure request = call.request();
         String token = request.string(TOKEN);
         if (token == null) {
             return null;
         }
         for (Job job : catalogue.jobs().values()) {
             if (isOf(kind, job)
+                    && job.account().equals(call.account())
                     && job.beganAtMillis() > now() - TOKEN_MILLIS
                     && token.equals(request(job).string(TOKEN))) {
                 if (StructureJson.text(request(job)).equals(StructureJson.text(request))) {
@@ -88,8 +92,8 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
     }
 
     /** Finds the job with this ARN. Fails if there is none. */
-    CompletionStage<Job> find(String arn, String kind) {
-        ImportExportArn name = ImportExportArn.parse(arn, kind);
+    CompletionStage<Job> find(AccountScope scope, String arn, String kind) {
+        ImportExportArn name = ImportExportArn.parse(scope, arn, kind);
         return tables.latest().thenApply(catalogue -> {
             Job job = catalogue.jobs().get(name.id());
             if (job == null || !isOf(kind, job) || !tableOf(job).equals(name.table())) {
@@ -102,11 +106,15 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
         });
     }
 
-    /** The name of the table that a job reads or creates. */
+    /** The stored name of the table that a job reads or creates. */
     String tableOf(Job job) {
-        return job.work() instanceof Job.Export export
-                ? export.tableArn().substring(export.tableArn().lastIndexOf('/') + 1)
-                : request(job).structure("TableCreationParameters").string("TableName");
+        return job.account()
+                .qualify(
+                        job.work() instanceof Job.Export export
+                                ? export.tableArn().substring(export.tableArn().lastIndexOf('/') + 1)
+                                : request(job)
+                                        .structure("TableCreationParameters")
+                                        .string("TableName"));
     }
 
     /** Starts a job with the given number of parts. An export gets {@link Reply.Moved} while a group is being split. */
@@ -139,7 +147,9 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
     static void writeFailure(JsonOutput out, Job job) {
         if (job.failure() != null) {
             out.member("FailureCode", job.failure().code())
-                    .member("FailureMessage", job.failure().message());
+                    .member(
+                            "FailureMessage",
+                            Account.withLocalNames(job.failure().message()));
         }
     }
 }

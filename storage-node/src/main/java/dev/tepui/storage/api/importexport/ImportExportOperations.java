@@ -35,11 +35,11 @@ public final class ImportExportOperations {
         return Map.of(
                 "DescribeExport",
                 call -> exchanges
-                        .find(call.request().string("ExportArn"), "export")
+                        .find(call.scope(), call.request().string("ExportArn"), "export")
                         .thenApply(job -> out -> exports.write(out, job)),
                 "DescribeImport",
                 call -> exchanges
-                        .find(call.request().string("ImportArn"), "import")
+                        .find(call.scope(), call.request().string("ImportArn"), "import")
                         .thenApply(job -> out -> imports.write(out, job, tables.current())),
                 "ExportTableToPointInTime",
                 new ExportTableToPointInTime(exchanges, exports),

@@ -4,6 +4,7 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.archive.importexport.ImportRequest;
+import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.StructureJson;
@@ -17,7 +18,9 @@ record ImportTable(ImportExportJobs exchanges, ImportDescription description, Ta
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
-        String name = ImportRequest.of(request, exchanges.model()).table().name();
+        ImportRequest wanted = ImportRequest.of(request, exchanges.model());
+        String name = call.account().qualify(wanted.table().name());
+        call.scope().checkDestinations(Destinations.ofPrefix(wanted.bucket(), wanted.prefix()));
         encryption.check(request.structure("TableCreationParameters"), "SSESpecification");
         if (request.structure("S3BucketSource").has("S3BucketOwner")) {
             throw ApiError.unsupported("S3BucketOwner");
@@ -26,14 +29,14 @@ record ImportTable(ImportExportJobs exchanges, ImportDescription description, Ta
                 .tables()
                 .latest()
                 .thenCompose(catalogue -> {
-                    Job repeated = exchanges.findByClientToken(catalogue, request, "import");
+                    Job repeated = exchanges.findByClientToken(catalogue, call, "import");
                     if (repeated != null) {
                         return CompletableFuture.completedFuture(repeated);
                     }
                     if (catalogue.get(name) != null) {
                         throw ApiError.resourceInUse("Table already exists: " + name);
                     }
-                    Job.Import files = new Job.Import(0, StructureJson.text(request));
+                    Job.Import files = new Job.Import(call.account(), 0, StructureJson.text(request));
                     return exchanges
                             .begin(call, files, exchanges.backups().groups().count())
                             .thenApply(ImportExportJobs::begun);

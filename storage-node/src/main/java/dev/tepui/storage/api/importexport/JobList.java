@@ -4,7 +4,6 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.wire.json.JsonOutput;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -23,14 +22,16 @@ record JobList(ImportExportJobs exchanges, String kind, String most, String memb
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
         String arn = request.string("TableArn");
-        String table = arn == null ? null : TableName.resolve(arn);
+        String table = arn == null ? null : call.scope().table(arn);
         return exchanges.tables().latest().thenApply(catalogue -> {
             JobPage page = JobPage.of(
                     catalogue,
                     kind,
                     request.number(most),
                     request.string("NextToken"),
-                    job -> ImportExportJobs.isOf(kind, job) && (table == null || table.equals(exchanges.tableOf(job))));
+                    job -> ImportExportJobs.isOf(kind, job)
+                            && job.account().equals(call.account())
+                            && (table == null || table.equals(exchanges.tableOf(job))));
             return out -> {
                 out.beginObject().name(member).beginArray();
                 page.jobs().forEach(job -> summary.accept(out, job));

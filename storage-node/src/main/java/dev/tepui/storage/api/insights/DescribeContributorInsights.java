@@ -16,7 +16,7 @@ record DescribeContributorInsights(InsightsLookup lookup) implements Operation {
         String index = call.request().string("IndexName");
         return lookup.latest(call, index).thenApply(table -> out -> {
             InsightsSetting setting = InsightsSettings.find(table.definition(), index);
-            InsightsSummary summary = new InsightsSummary(table.name(), index, setting);
+            InsightsSummary summary = new InsightsSummary(table.localName(), index, setting);
             summary.writeMembers(out.beginObject(), false);
             if (summary.isEnabled()) {
                 out.name("ContributorInsightsRuleList").beginArray();

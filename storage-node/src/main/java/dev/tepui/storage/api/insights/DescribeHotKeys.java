@@ -43,7 +43,7 @@ record DescribeHotKeys(InsightsLookup lookup, HotKeyCollector collector) impleme
         return collector.collect(table, indexOrNull).thenApply(report -> out -> {
             KeyTraffic traffic = report.traffic();
             out.beginObject()
-                    .member("TableName", table.name())
+                    .member("TableName", table.localName())
                     .member("IndexName", indexOrNull)
                     .member("WindowSeconds", Math.max(1, Math.round(traffic.windowMillis() / 1000.0)))
                     .member("Members", report.members());

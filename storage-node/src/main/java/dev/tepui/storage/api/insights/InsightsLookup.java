@@ -4,26 +4,25 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.concurrent.CompletionStage;
 
 /** Finds the table and the global secondary index of a request. Fails with ResourceNotFoundException without them. */
 record InsightsLookup(Tables tables) {
     /** The table in the latest catalogue. */
     CompletionStage<Table> latest(Call call, String indexOrNull) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         return tables.latest().thenApply(catalogue -> checked(call, catalogue.get(name), indexOrNull));
     }
 
     /** The table as the first attempt of a change saw it. */
     CompletionStage<Table> forChange(Call call, String indexOrNull) {
-        return tables.seenBy(call.attempt("look"), TableName.of(call.request()))
+        return tables.seenBy(call.attempt("look"), call.tableName())
                 .thenApply(table -> checked(call, table, indexOrNull));
     }
 
     private static Table checked(Call call, Table tableOrNull, String indexOrNull) {
         if (tableOrNull == null) {
-            throw ApiError.tableNotFound(TableName.of(call.request()));
+            throw ApiError.tableNotFound(call.tableName());
         }
         call.table(tableOrNull.name());
         if (indexOrNull != null

@@ -32,13 +32,11 @@ record ListContributorInsights(InsightsLookup lookup) implements Operation {
         String after = request.has("NextToken") ? position(request.string("NextToken")) : "";
         CompletionStage<Collection<Table>> tables = request.has("TableName")
                 ? lookup.latest(call, null).thenApply(List::of)
-                : lookup.tables()
-                        .latest()
-                        .thenApply(catalogue -> catalogue.tables().values());
+                : lookup.tables().latest().thenApply(catalogue -> catalogue.tablesOf(call.account()));
         return tables.thenApply(all -> {
             List<InsightsSummary> found = all.stream()
                     .flatMap(table -> InsightsSettings.enabled(table.definition()).stream()
-                            .map(setting -> new InsightsSummary(table.name(), setting.index(), setting)))
+                            .map(setting -> new InsightsSummary(table.localName(), setting.index(), setting)))
                     .filter(summary -> position(summary).compareTo(after) > 0)
                     .limit(limit + 1L)
                     .toList();

@@ -25,7 +25,7 @@ record UpdateContributorInsights(InsightsLookup lookup, Provisioning provisionin
             InsightsSetting before = InsightsSettings.find(table.definition(), wanted.index());
             InsightsSetting after = wanted.applyTo(before);
             boolean changes = !Objects.equals(before, after);
-            ResponseBody response = out -> new InsightsSummary(table.name(), wanted.index(), after)
+            ResponseBody response = out -> new InsightsSummary(table.localName(), wanted.index(), after)
                     .writeMembers(out.beginObject(), changes)
                     .endObject();
             if (!changes) {

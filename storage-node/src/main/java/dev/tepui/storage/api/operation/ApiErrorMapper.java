@@ -33,6 +33,7 @@ public final class ApiErrorMapper {
                     case ApiError error -> error;
                     case ExpressionException wrong -> ApiError.validation(wrong.getMessage());
                     case Groups.VectorMemoryFullException full -> ApiError.validation(VECTOR_MEMORY_FULL);
+                    case Groups.QuotaExceededException full -> ApiError.validation(full.getMessage());
                     case Groups.StorageFullException full -> ApiError.internalServerError(STORAGE_FULL);
                     case Groups.OverloadedException overloaded -> ApiError.throttling(ThrottlingErrors.OVERLOADED);
                     case Groups.UnavailableException ignored ->

@@ -1,8 +1,10 @@
 package dev.tepui.storage.api.operation;
 
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.encoding.BinaryWriter;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.pool.admission.Admission;
@@ -26,6 +28,7 @@ public final class Call {
     private final byte[] body;
     private final ReadMemoryAllowance allowance;
     private final TableUsageObserver usage;
+    private AccountScope scope;
     private Timeline timeline = Timeline.NONE;
     private Invocation invocation;
     private BooleanSupplier isDeduplicated;
@@ -51,6 +54,7 @@ public final class Call {
     public Call(
             Caller caller, Structure request, byte[] body, ReadMemoryAllowance allowance, TableUsageObserver usage) {
         this.caller = caller;
+        this.scope = AccountScope.confinedTo(caller.principal().account());
         this.request = request;
         this.body = body;
         this.allowance = allowance;
@@ -116,7 +120,7 @@ public final class Call {
             checksum = known;
         }
         return new BinaryWriter(128)
-                .putString(invocation.id())
+                .putString(account().qualify(invocation.id()))
                 .putString(request.shape().name())
                 .putInt(known)
                 .putInt(body.length);
@@ -133,6 +137,25 @@ public final class Call {
     /** The sender of the request. */
     public Caller caller() {
         return caller;
+    }
+
+    /** The caller's account. */
+    public Account account() {
+        return scope.account();
+    }
+
+    public AccountScope scope() {
+        return scope;
+    }
+
+    /** Lets ARNs refer to other accounts. Call it only before an authorization that is enforced. */
+    public void widenScope(Tenants tenants) {
+        scope = new AccountScope(account(), tenants);
+    }
+
+    /** The stored name of the table in the request's TableName. */
+    public String tableName() {
+        return scope.table(request.string("TableName"));
     }
 
     /** The request, validated against its shape. */

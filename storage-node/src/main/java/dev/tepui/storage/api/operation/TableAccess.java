@@ -67,6 +67,11 @@ public final class TableAccess {
         return table;
     }
 
+    /** The name that clients see. */
+    public String localName() {
+        return table.localName();
+    }
+
     public TableDefinition definition() {
         return table.definition();
     }

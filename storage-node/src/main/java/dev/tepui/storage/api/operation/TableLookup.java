@@ -8,7 +8,6 @@ import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +64,17 @@ public final class TableLookup {
 
     /** Runs {@code work} on the request's table, which must be active. May run it twice if the catalogue was stale. */
     public <T> CompletionStage<T> withTable(Call call, Function<TableAccess, CompletionStage<T>> work) {
-        return withTables(call, List.of(TableName.of(call.request())), found -> work.apply(found.get(0)));
+        return withTables(call, List.of(call.request().string("TableName")), found -> work.apply(found.get(0)));
     }
 
-    /** Like {@link #withTable}, for several tables. {@code work} gets them in the order of {@code names}. */
+    /**
+     * Like {@link #withTable}, for several tables as the client has specified them. {@code work} gets them in the same
+     * order.
+     */
     public <T> CompletionStage<T> withTables(
-            Call call, List<String> names, Function<List<TableAccess>, CompletionStage<T>> work) {
+            Call call, List<String> namesOrArns, Function<List<TableAccess>, CompletionStage<T>> work) {
+        List<String> names = new ArrayList<>(namesOrArns);
+        names.replaceAll(call.scope()::table);
         List<TableAccess> found = access(tables.current(), names);
         if (found == null) {
             return withLatest(call, names, work);

@@ -64,7 +64,7 @@ public final class ThrottlingErrors {
         return switch (limit) {
             case PROVISIONED -> "ProvisionedThroughputExceeded";
             case ON_DEMAND_MAXIMUM -> "MaxOnDemandThroughputExceeded";
-            case TABLE_QUOTA, POOL_QUOTA -> "AccountLimitExceeded";
+            case TABLE_QUOTA, POOL_QUOTA, TENANT_QUOTA -> "AccountLimitExceeded";
         };
     }
 
@@ -75,6 +75,7 @@ public final class ThrottlingErrors {
             case ON_DEMAND_MAXIMUM -> ON_DEMAND_MAXIMUM;
             case TABLE_QUOTA -> TABLE_QUOTA;
             case POOL_QUOTA -> POOL_QUOTA;
+            case TENANT_QUOTA -> "Throughput exceeds the namespace's quota in the shared pool";
         };
     }
 

@@ -62,7 +62,9 @@ record PolicyLookup(Tables tables) {
         String arn = call.request().string("ResourceArn");
         Matcher stream = STREAM.matcher(arn);
         boolean isStream = stream.matches();
-        String name = TableArn.isArn(arn) ? TableArn.nameIn(isStream ? stream.group(1) : arn) : null;
+        String name = TableArn.isArn(arn)
+                ? call.scope().accountIn(arn).qualify(TableArn.nameIn(isStream ? stream.group(1) : arn))
+                : null;
         if (name == null) {
             throw ApiError.validation("Invalid ResourceArn: a policy belongs to a table or a stream, not to " + arn);
         }

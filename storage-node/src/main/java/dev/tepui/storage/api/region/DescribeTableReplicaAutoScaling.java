@@ -13,7 +13,6 @@ import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -24,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 record DescribeTableReplicaAutoScaling(Tables tables, String region) implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         return tables.latest().thenApply(catalogue -> {
             Table table = shared(catalogue, name);
             call.table(name);
@@ -45,7 +44,7 @@ record DescribeTableReplicaAutoScaling(Tables tables, String region) implements 
         out.beginObject()
                 .name("TableAutoScalingDescription")
                 .beginObject()
-                .member("TableName", table.name())
+                .member("TableName", table.localName())
                 .member("TableStatus", table.status().shown())
                 .name("Replicas")
                 .beginArray()

@@ -4,14 +4,13 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.concurrent.CompletionStage;
 
 /** UpdateTableReplicaAutoScaling: always rejected, because each region scales its tables independently. */
 record UpdateTableReplicaAutoScaling(Tables tables) implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         return tables.latest().thenApply(catalogue -> {
             DescribeTableReplicaAutoScaling.shared(catalogue, name);
             throw ApiError.validation("UpdateTableReplicaAutoScaling is not supported by this version of Tepui: scale"

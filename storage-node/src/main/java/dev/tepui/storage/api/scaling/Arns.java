@@ -1,6 +1,6 @@
 package dev.tepui.storage.api.scaling;
 
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.ScalableTarget.ScheduledAction;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -10,19 +10,20 @@ import java.util.UUID;
 
 /** Builds the ARNs of scalable targets, scaling policies, scheduled actions and alarms, as AWS would. */
 record Arns(String region) {
-    /** The service-linked role that scales tables. AWS reports it for every target, and clients require it. */
-    static final String ROLE = "arn:aws:iam::" + Principal.ACCOUNT
-            + ":role/aws-service-role/dynamodb.application-autoscaling.amazonaws.com"
-            + "/AWSServiceRoleForApplicationAutoScaling_DynamoDBTable";
-
     /** AWS monitors a policy's metrics with four alarms. */
     private static final List<String> ALARMS =
             List.of("AlarmHigh", "AlarmLow", "ProvisionedCapacityHigh", "ProvisionedCapacityLow");
 
+    /** The service-linked role that scales tables. AWS reports it for every target, and clients require it. */
+    static String role(ScalableTarget target) {
+        return "arn:aws:iam::" + account(target)
+                + ":role/aws-service-role/dynamodb.application-autoscaling.amazonaws.com"
+                + "/AWSServiceRoleForApplicationAutoScaling_DynamoDBTable";
+    }
+
     /** The ARN of a target. */
     String of(ScalableTarget target) {
-        return "arn:aws:application-autoscaling:" + region + ":" + Principal.ACCOUNT + ":scalable-target/"
-                + target.id();
+        return "arn:aws:application-autoscaling:" + region + ":" + account(target) + ":scalable-target/" + target.id();
     }
 
     /** The {@link ScalableTarget#id} in a target's ARN, whose region and account are ignored. */
@@ -32,15 +33,19 @@ record Arns(String region) {
 
     /** The ARN of a target's policy. */
     String ofPolicy(ScalableTarget target) {
-        return "arn:aws:autoscaling:" + region + ":" + Principal.ACCOUNT + ":scalingPolicy:"
+        return "arn:aws:autoscaling:" + region + ":" + account(target) + ":scalingPolicy:"
                 + target.policy().id() + ":" + resource(target) + ":policyName/"
                 + target.policy().name();
     }
 
     /** The ARN of a target's scheduled action. */
     String of(ScalableTarget target, ScheduledAction action) {
-        return "arn:aws:autoscaling:" + region + ":" + Principal.ACCOUNT + ":scheduledAction:" + action.id() + ":"
+        return "arn:aws:autoscaling:" + region + ":" + account(target) + ":scheduledAction:" + action.id() + ":"
                 + resource(target) + ":scheduledActionName/" + action.name();
+    }
+
+    private static String account(ScalableTarget target) {
+        return Account.of(target.of().table()).id();
     }
 
     private static String resource(ScalableTarget target) {
@@ -55,7 +60,7 @@ record Arns(String region) {
             String name = "TargetTracking-" + target.of().resourceId() + "-" + kind + "-" + id;
             out.beginObject()
                     .member("AlarmName", name)
-                    .member("AlarmARN", "arn:aws:cloudwatch:" + region + ":" + Principal.ACCOUNT + ":alarm:" + name)
+                    .member("AlarmARN", "arn:aws:cloudwatch:" + region + ":" + account(target) + ":alarm:" + name)
                     .endObject();
         }
         out.endArray();

@@ -20,8 +20,7 @@ final class DeleteScalingPolicy implements Operation {
                     if (target.policy() == null || !target.policy().name().equals(name)) {
                         throw ApiError.of(
                                 ApiError.Type.OBJECT_NOT_FOUND,
-                                "No scaling policy found for " + TargetName.of(call.request()) + ", policy name: "
-                                        + name);
+                                "No scaling policy found for " + TargetName.of(call) + ", policy name: " + name);
                     }
                     return target.withPolicy(null);
                 })

@@ -24,7 +24,7 @@ final class DeregisterScalableTarget implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        TargetName name = TargetName.of(call.request());
+        TargetName name = TargetName.of(call);
         if (name.scaled() == null) {
             throw name.notFound();
         }

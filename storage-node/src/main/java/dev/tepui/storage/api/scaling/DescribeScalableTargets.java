@@ -22,7 +22,7 @@ final class DescribeScalableTargets implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        Filter filter = Filter.ofResources(call.request());
+        Filter filter = Filter.ofResources(call);
         return targets.latest().thenApply(catalogue -> {
             Page<ScalableTarget> page = Page.of(
                     call.request(),
@@ -38,7 +38,7 @@ final class DescribeScalableTargets implements Operation {
         TargetName.write(out.beginObject(), target.of());
         out.member("MinCapacity", target.minUnits())
                 .member("MaxCapacity", target.maxUnits())
-                .member("RoleARN", Arns.ROLE)
+                .member("RoleARN", Arns.role(target))
                 .name("CreationTime")
                 .epochSeconds(target.createdAtMillis())
                 .name("SuspendedState")

@@ -2,6 +2,7 @@ package dev.tepui.storage.api.scaling;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget.Activity;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -27,7 +28,7 @@ final class DescribeScalingActivities implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        Filter filter = Filter.ofResource(call.request());
+        Filter filter = Filter.ofResource(call);
         return targets.latest().thenApply(catalogue -> {
             Page<Found> page = Page.of(
                     call.request(),
@@ -50,7 +51,7 @@ final class DescribeScalingActivities implements Operation {
                 .name("EndTime")
                 .epochSeconds(activity.endMillis())
                 .member("StatusCode", activity.successful() ? "Successful" : "Failed")
-                .member("StatusMessage", activity.statusMessage())
+                .member("StatusMessage", Account.withLocalNames(activity.statusMessage()))
                 .endObject();
     }
 }

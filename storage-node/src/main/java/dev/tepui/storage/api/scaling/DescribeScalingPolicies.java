@@ -22,7 +22,7 @@ final class DescribeScalingPolicies implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        Filter filter = Filter.ofResource(call.request());
+        Filter filter = Filter.ofResource(call);
         List<String> names = call.request().stringList("PolicyNames");
         return targets.latest().thenApply(catalogue -> {
             Page<ScalableTarget> page = Page.of(

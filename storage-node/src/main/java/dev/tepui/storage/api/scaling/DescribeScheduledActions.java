@@ -29,7 +29,7 @@ final class DescribeScheduledActions implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        Filter filter = Filter.ofResource(call.request());
+        Filter filter = Filter.ofResource(call);
         List<String> names = call.request().stringList("ScheduledActionNames");
         return targets.latest().thenApply(catalogue -> {
             Page<Found> page = Page.of(

@@ -15,7 +15,7 @@ final class ListTagsForResource implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         return targets.latest()
-                .thenApply(catalogue -> Targets.named(call.request(), catalogue))
+                .thenApply(catalogue -> Targets.named(call, catalogue))
                 .thenApply(target -> out -> {
                     out.beginObject().name("Tags").beginObject();
                     target.tags().forEach(out::member);

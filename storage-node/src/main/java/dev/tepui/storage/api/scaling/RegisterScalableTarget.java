@@ -32,7 +32,7 @@ final class RegisterScalableTarget implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
-        ScalableDimension of = TargetName.of(request).scaled();
+        ScalableDimension of = TargetName.of(call).scaled();
         if (of == null) {
             throw ApiError.validation("Unsupported service namespace, resource type or scalable dimension");
         }

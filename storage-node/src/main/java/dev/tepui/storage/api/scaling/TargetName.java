@@ -1,24 +1,31 @@
 package dev.tepui.storage.api.scaling;
 
+import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.shape.Structure;
 
 /** The identifier of a scalable target in a request: service namespace, resource ID and scalable dimension. */
-record TargetName(String namespace, String resourceId, String dimension) {
+record TargetName(Account account, String namespace, String resourceId, String dimension) {
     /** The only supported service namespace. */
     static final String NAMESPACE = "dynamodb";
 
     /** Reads the identifier from a single-target request. */
-    static TargetName of(Structure request) {
+    static TargetName of(Call call) {
+        Structure request = call.request();
         return new TargetName(
-                request.string("ServiceNamespace"), request.string("ResourceId"), request.string("ScalableDimension"));
+                call.account(),
+                request.string("ServiceNamespace"),
+                request.string("ResourceId"),
+                request.string("ScalableDimension"));
     }
 
     /** The scaled dimension; null if the identifier cannot refer to a table or an index. */
     ScalableDimension scaled() {
-        return NAMESPACE.equals(namespace) ? ScalableDimension.of(resourceId, dimension) : null;
+        ScalableDimension local = NAMESPACE.equals(namespace) ? ScalableDimension.of(resourceId, dimension) : null;
+        return local == null ? null : local.in(account);
     }
 
     /** Writes the members that identify the target of a response element. */

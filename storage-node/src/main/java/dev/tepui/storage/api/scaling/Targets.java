@@ -8,7 +8,6 @@ import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.shape.Structure;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -30,7 +29,7 @@ record Targets(ScalableTargets stored, PoolTime poolTime, Supplier<UUID> ids) {
 
     /** Changes the target that a request names. Fails if it does not exist. */
     CompletionStage<ScalableTarget> change(Call call, UnaryOperator<ScalableTarget> change) {
-        TargetName name = TargetName.of(call.request());
+        TargetName name = TargetName.of(call);
         if (name.scaled() == null) {
             throw name.notRegistered();
         }
@@ -61,16 +60,17 @@ record Targets(ScalableTargets stored, PoolTime poolTime, Supplier<UUID> ids) {
     /** Changes the target with the request's ARN. Fails if it does not exist. */
     CompletionStage<ScalableTarget> changeNamed(Call call, UnaryOperator<ScalableTarget> change) {
         return latest().thenCompose(seen -> {
-            ScalableDimension of = named(call.request(), seen).of();
-            return change(call, of, (catalogue, before) -> change.apply(named(call.request(), catalogue)));
+            ScalableDimension of = named(call, seen).of();
+            return change(call, of, (catalogue, before) -> change.apply(named(call, catalogue)));
         });
     }
 
     /** The target with the request's ARN. */
-    static ScalableTarget named(Structure request, Catalogue catalogue) {
-        String id = Arns.idIn(request.string("ResourceARN"));
+    static ScalableTarget named(Call call, Catalogue catalogue) {
+        String id = Arns.idIn(call.request().string("ResourceARN"));
         return catalogue.scaling().values().stream()
-                .filter(target -> target.id().equals(id))
+                .filter(target -> target.id().equals(id)
+                        && call.account().owns(target.of().table()))
                 .findFirst()
                 .orElseThrow(() -> ApiError.resourceNotFound("Scalable Target not found"));
     }

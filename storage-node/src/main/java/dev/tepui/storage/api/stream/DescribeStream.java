@@ -64,7 +64,7 @@ final class DescribeStream implements Operation {
         if (filter != null && !filter.has("ShardId")) {
             throw ApiError.invalidParameter("ShardFilter must specify a ShardId");
         }
-        return streams.findLatest(call, StreamArn.of(arn)).thenCompose(found -> {
+        return streams.findLatest(call, StreamArn.of(call.scope(), arn)).thenCompose(found -> {
             if (found == null) {
                 throw ApiError.resourceNotFound("Requested resource not found: Stream: " + arn + " not found");
             }
@@ -104,7 +104,7 @@ final class DescribeStream implements Operation {
                 .member("StreamViewType", stream.viewType().name())
                 .name("CreationRequestDateTime")
                 .epochSeconds(stream.createdAtMillis());
-        out.member("TableName", found.table().name());
+        out.member("TableName", found.table().localName());
         TableDefinitionJson.writeKeySchema(out, found.table().definition());
         out.name("Shards").beginArray();
         for (KeptShard shard : shards) {

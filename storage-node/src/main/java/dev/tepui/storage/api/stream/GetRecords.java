@@ -47,7 +47,10 @@ final class GetRecords implements Operation {
             throw ApiError.invalidParameter("Limit should be less than or equal to " + RECORDS_MAX);
         }
         int most = limit == null ? RECORDS_MAX : limit.intValue();
-        return streams.find(call, iterator.stream()).thenCompose(found -> {
+        StreamArn stream = new StreamArn(
+                call.scope().returned(iterator.stream().table()),
+                iterator.stream().label());
+        return streams.find(call, stream).thenCompose(found -> {
             if (found == null || found.table().number() != iterator.table()) {
                 throw streamNotFound();
             }

@@ -37,25 +37,27 @@ final class GetShardIterator implements Operation {
         checkPresence(type, number);
         Long millis = timestamp(type, (Double) request.get("Timestamp"));
         String shardId = request.string("ShardId");
-        return streams.find(call, StreamArn.of(request.string("StreamArn"))).thenCompose(found -> {
-            if (found == null) {
-                throw ApiError.resourceNotFound("Stream does not exist");
-            }
-            return shard(found, shardId)
-                    .thenCompose(shard -> streams.kept(found, shard.group()).thenCompose(kept -> {
-                        if (kept == null) {
-                            throw shardNotFound();
-                        }
-                        CompletionStage<StreamShard> known = type.equals(LATEST) || millis != null
-                                ? streams.withEnd(found, shard, kept)
-                                : CompletableFuture.completedFuture(shard);
-                        return known.thenCompose(now -> millis == null
-                                ? CompletableFuture.completedFuture(
-                                        iterator(found, now, start(type, number, now, kept)))
-                                : search(call, found, now, kept, millis));
-                    }))
-                    .thenApply(GetShardIterator::respond);
-        });
+        return streams.find(call, StreamArn.of(call.scope(), request.string("StreamArn")))
+                .thenCompose(found -> {
+                    if (found == null) {
+                        throw ApiError.resourceNotFound("Stream does not exist");
+                    }
+                    return shard(found, shardId)
+                            .thenCompose(shard -> streams.kept(found, shard.group())
+                                    .thenCompose(kept -> {
+                                        if (kept == null) {
+                                            throw shardNotFound();
+                                        }
+                                        CompletionStage<StreamShard> known = type.equals(LATEST) || millis != null
+                                                ? streams.withEnd(found, shard, kept)
+                                                : CompletableFuture.completedFuture(shard);
+                                        return known.thenCompose(now -> millis == null
+                                                ? CompletableFuture.completedFuture(
+                                                        iterator(found, now, start(type, number, now, kept)))
+                                                : search(call, found, now, kept, millis));
+                                    }))
+                            .thenApply(GetShardIterator::respond);
+                });
     }
 
     /** Searches the records that the shard has now. */

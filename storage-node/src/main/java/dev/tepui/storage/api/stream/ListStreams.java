@@ -3,6 +3,7 @@ package dev.tepui.storage.api.stream;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
@@ -23,16 +24,16 @@ final class ListStreams implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
-        String table = request.string("TableName");
+        String table = call.account().qualify(request.string("TableName"));
         String start = request.string("ExclusiveStartStreamArn");
-        StreamArn after = start == null ? null : StreamArn.of(start);
+        StreamArn after = start == null ? null : StreamArn.of(call.scope(), start);
         Long limit = request.number("Limit");
         if (limit != null && limit > PAGE_MAX) {
             throw ApiError.invalidParameter("Limit cannot be greater than the maximum allowed size: " + PAGE_MAX);
         }
         int most = limit == null ? PAGE_MAX : limit.intValue();
         return streams.tables().latest().thenApply(catalogue -> {
-            List<StreamArn> rest = all(catalogue).stream()
+            List<StreamArn> rest = all(catalogue, call.account()).stream()
                     .filter(stream -> table == null || stream.table().equals(table))
                     .filter(stream -> after == null || stream.compareTo(after) > 0)
                     .sorted()
@@ -43,7 +44,7 @@ final class ListStreams implements Operation {
                 for (StreamArn stream : page) {
                     out.beginObject()
                             .member("StreamArn", stream.in(streams.region()))
-                            .member("TableName", stream.table())
+                            .member("TableName", Account.localName(stream.table()))
                             .member("StreamLabel", stream.label())
                             .endObject();
                 }
@@ -56,8 +57,8 @@ final class ListStreams implements Operation {
         });
     }
 
-    private static List<StreamArn> all(Catalogue catalogue) {
-        return catalogue.tables().values().stream()
+    private static List<StreamArn> all(Catalogue catalogue, Account account) {
+        return catalogue.tablesOf(account).stream()
                 .flatMap(table -> Stream.concat(catalogue.predecessorsOf(table).stream(), Stream.of(table)))
                 .flatMap(table ->
                         table.streams().all().stream().map(stream -> new StreamArn(table.name(), stream.label())))

@@ -1,17 +1,18 @@
 package dev.tepui.storage.api.stream;
 
+import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.wire.error.ApiError;
 
 /**
- * The ARN of a stream. As with table ARNs, the region and account that a client sends are ignored.
+ * The ARN of a stream. {@code table} is the stored name.
  *
  * @param label see {@link dev.tepui.storage.model.table.TableStream}
  */
 record StreamArn(String table, String label) implements Comparable<StreamArn> {
 
     /** Parses an ARN of a request, and rejects a value that is not the ARN of a stream. */
-    static StreamArn of(String arn) {
+    static StreamArn of(AccountScope scope, String arn) {
         String[] parts = arn.split(":", 6);
         String[] path = parts.length == 6 ? parts[5].split("/", -1) : new String[0];
         boolean valid = path.length == 4
@@ -22,7 +23,7 @@ record StreamArn(String table, String label) implements Comparable<StreamArn> {
         if (!valid) {
             throw ApiError.validation("Invalid StreamArn");
         }
-        return new StreamArn(path[1], path[3]);
+        return new StreamArn(scope.accountIn(arn).qualify(path[1]), path[3]);
     }
 
     /** Orders by table, then by creation time. */

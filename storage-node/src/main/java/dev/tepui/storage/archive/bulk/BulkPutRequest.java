@@ -2,7 +2,7 @@ package dev.tepui.storage.archive.bulk;
 
 import dev.tepui.storage.archive.importexport.Compression;
 import dev.tepui.storage.model.catalogue.BulkPut;
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RequestReader;
@@ -47,7 +47,7 @@ public record BulkPutRequest(String table, String token, Input input, Output out
         /** The start of the names of all objects that a job writes. */
         public String folder(String job) {
             String start = prefix == null ? "" : prefix.replaceFirst("(?<!/)/++$", "") + "/";
-            return start + "AWSDynamoDB/BulkOperation/" + Principal.ACCOUNT + ":" + job;
+            return start + "AWSDynamoDB/BulkOperation/" + Account.OWNER.id() + ":" + job;
         }
 
         /** Whether the client has asked for a kind of report. */
@@ -96,7 +96,7 @@ public record BulkPutRequest(String table, String token, Input input, Output out
                 .beginObject()
                 .member("S3Bucket", input.bucket())
                 .member("S3KeyPrefix", input.prefix())
-                .member("S3BucketOwner", Principal.ACCOUNT)
+                .member("S3BucketOwner", Account.OWNER.id())
                 .member("InputFormat", input.format())
                 .member("InputCompressionType", input.compression().name())
                 .endObject();
@@ -104,7 +104,7 @@ public record BulkPutRequest(String table, String token, Input input, Output out
                 .beginObject()
                 .member("S3Bucket", output.bucket())
                 .member("S3KeyPrefix", output.prefix())
-                .member("S3BucketOwner", Principal.ACCOUNT)
+                .member("S3BucketOwner", Account.OWNER.id())
                 .member("S3SseAlgorithm", output.encryption())
                 .name("OutputType")
                 .beginArray();

@@ -5,8 +5,10 @@ import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Backup;
+import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
+import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.task.Batches;
@@ -150,6 +152,9 @@ final class LostPoolTakeover implements ArchiveTask {
 
     /** Holds the tables back first, so that a new leader finds the predecessors in the catalogue. */
     private void recover(List<OtherPool> predecessors, Takeover takeover, long nowMillis) {
+        if (!tryKeepTenants(OtherPool.lostTenants(predecessors))) {
+            return;
+        }
         List<String> ids = predecessors.stream().map(OtherPool::id).toList();
         List<TableLineage> tables = OtherPool.lostTables(predecessors);
         // A former leader must not hold tables back again that were restored or skipped under its successor.
@@ -162,6 +167,19 @@ final class LostPoolTakeover implements ArchiveTask {
         if (areAllLost) {
             record(Takeover::takenOver);
         }
+    }
+
+    /** Must precede the end of the search, after which a namespace without an account gets a new one. */
+    private boolean tryKeepTenants(List<Tenant> lost) {
+        Catalogue catalogue = parts.catalogue().current().get();
+        List<Tenant> missing = lost.stream()
+                .filter(tenant -> catalogue.tenants().find(tenant.account()).isEmpty())
+                .toList();
+        if (missing.isEmpty() || !catalogue.supports(PoolFeature.TENANTS)) {
+            return missing.isEmpty();
+        }
+        parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepTenants(missing)));
+        return true;
     }
 
     /** Returns whether the pool's backups are in the catalogue now. */

@@ -6,6 +6,7 @@ import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.TableLineage;
+import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.table.Table;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What another pool has recorded at this pool's place in the object store.
@@ -58,7 +60,10 @@ record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, bool
                 .map(table -> new TableLineage(table.name(), List.of(), table.regions()))
                 .toList();
         return new OtherPool(
-                files, older, new PoolInventory(known.heartbeatMillis(), tables, known.superseded()), true);
+                files,
+                older,
+                new PoolInventory(known.heartbeatMillis(), tables, known.superseded(), known.tenants()),
+                true);
     }
 
     private static OtherPool of(PoolFiles files, PoolState state) {
@@ -90,7 +95,7 @@ record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, bool
         // The time of the takeover is not recorded; it preceded the newest state.
         Map<String, Long> superseded = new TreeMap<>();
         state.takenOver().forEach(pool -> superseded.put(pool, state.writtenAtMillis() - 1));
-        return new PoolInventory(OLD_HEARTBEAT_MILLIS, List.copyOf(tables.values()), superseded);
+        return new PoolInventory(OLD_HEARTBEAT_MILLIS, List.copyOf(tables.values()), superseded, List.of());
     }
 
     /** The backups whose descriptions are intact. Blocks. */
@@ -120,8 +125,7 @@ record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, bool
      */
     static List<TableLineage> lostTables(List<OtherPool> pools) {
         Map<String, TableLineage> tables = new TreeMap<>();
-        pools.stream()
-                .filter(pool -> pools.stream().noneMatch(other -> other.supersedes(pool)))
+        latest(pools)
                 .flatMap(pool -> pool.inventory().tables().stream())
                 .forEach(table -> tables.merge(
                         table.name(),
@@ -130,6 +134,22 @@ record OtherPool(PoolFiles files, PoolState state, PoolInventory inventory, bool
                                 ? one
                                 : new TableLineage(one.name(), List.of(), one.regions())));
         return List.copyOf(tables.values());
+    }
+
+    /** The tenants of a successor of all these pools. An account stays retired if any of them has retired it. */
+    static List<Tenant> lostTenants(List<OtherPool> pools) {
+        Map<String, Tenant> tenants = new TreeMap<>();
+        latest(pools)
+                .flatMap(pool -> pool.inventory().tenants().stream())
+                .forEach(tenant -> tenants.merge(
+                        tenant.account().id(),
+                        tenant.inherited(),
+                        (one, other) -> one.state() == Tenant.State.RETIRED ? one : other));
+        return List.copyOf(tenants.values());
+    }
+
+    private static Stream<OtherPool> latest(List<OtherPool> pools) {
+        return pools.stream().filter(pool -> pools.stream().noneMatch(other -> other.supersedes(pool)));
     }
 
     private boolean supersedes(OtherPool other) {

@@ -66,7 +66,14 @@ final class ImportJob implements JobWork {
         ImportRequest wanted = parseRequest(job);
         ObjectStore bucket = new UserBucket(wanted.bucket(), parts.stores());
         List<String> names = names(job, part, bucket, wanted);
-        int number = files.table() == 0 ? parts.newTable().create(job, wanted.table()) : files.table();
+        int number = files.table() == 0
+                ? parts.newTable()
+                        .create(
+                                job,
+                                wanted.table()
+                                        .withName(job.account()
+                                                .qualify(wanted.table().name())))
+                : files.table();
         Table table = parts.tables().current().tables().values().stream()
                 .filter(one -> one.number() == number)
                 .findFirst()
@@ -89,13 +96,17 @@ final class ImportJob implements JobWork {
                 parts.model().get());
     }
 
-    /** The folder of error reports, inside the location that the pool is confined to. */
-    private String reports(ImportRequest wanted) {
-        return parts.stores().allowedPrefix(wanted.bucket(), wanted.prefix()) + REPORTS;
+    /** The folder of error reports, inside the location that the pool or the tenant is confined to. */
+    private String reports(Job job, ImportRequest wanted) {
+        String prefix = wanted.prefix();
+        String folder = job.account().isTenant()
+                ? prefix.substring(0, prefix.lastIndexOf('/') + 1)
+                : parts.stores().allowedPrefix(wanted.bucket(), prefix);
+        return folder + REPORTS;
     }
 
     private List<String> names(Job job, int part, ObjectStore bucket, ImportRequest wanted) {
-        String reports = reports(wanted);
+        String reports = reports(job, wanted);
         List<String> names = new ArrayList<>();
         bucket.list(wanted.prefix(), entry -> {
             boolean isIts = Math.floorMod(entry.name().hashCode(), job.parts()) == part;
@@ -113,7 +124,7 @@ final class ImportJob implements JobWork {
             return;
         }
         try {
-            bucket.put(reports(parseRequest(job)) + job.id() + "/" + part + ".json", errors.report());
+            bucket.put(reports(job, parseRequest(job)) + job.id() + "/" + part + ".json", errors.report());
         } catch (JobFailedException denied) {
             LOG.warn(
                     "cannot write the import error report to the bucket job={} part={} first={}",
@@ -131,7 +142,7 @@ final class ImportJob implements JobWork {
                 : new Job.Failure(
                         "ItemValidationError",
                         "Some of the items failed validation checks and were not imported. Please check the objects "
-                                + reports(parseRequest(job)) + job.id()
+                                + reports(job, parseRequest(job)) + job.id()
                                 + "/ in the bucket for more details, or the log of the storage "
                                 + "nodes when the bucket cannot be written." + firstError(job));
     }
@@ -142,7 +153,7 @@ final class ImportJob implements JobWork {
         ObjectStore bucket = new UserBucket(wanted.bucket(), parts.stores());
         try {
             List<String> reports = new ArrayList<>();
-            bucket.list(reports(wanted) + job.id() + "/", entry -> reports.add(entry.name()));
+            bucket.list(reports(job, wanted) + job.id() + "/", entry -> reports.add(entry.name()));
             if (reports.isEmpty()) {
                 return "";
             }

@@ -3,6 +3,7 @@ package dev.tepui.storage.background.migration;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.migration.source.ExportFiles;
+import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceSettings;
 import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -104,10 +105,9 @@ public final class MigrationWork implements Worker {
         if (!replicatesBack(table)) {
             return List.of();
         }
-        MigrationSpec.Source source = table.migration().spec().source();
         Migrations migrations = new Migrations(context.groups(), context.tables());
         ReverseConsumer.Parts parts = new ReverseConsumer.Parts(
-                () -> reverseClients.computeIfAbsent(source, context.sources()),
+                () -> reverseClient(table),
                 () -> migrations
                         .checkpoint(table)
                         .thenApply(saved ->
@@ -115,6 +115,14 @@ public final class MigrationWork implements Worker {
                 key -> migrations.item(table, key),
                 context.runner());
         return List.of(new ReverseConsumer(table, parts));
+    }
+
+    private SourceTable reverseClient(Table table) {
+        String obstacle = context.tables().current().tenants().obstacleToMigration(table);
+        if (obstacle != null) {
+            throw new SourceException(SourceException.Kind.ACCESS_DENIED, obstacle);
+        }
+        return reverseClients.computeIfAbsent(table.migration().spec().source(), context.sources());
     }
 
     private static boolean replicatesBack(Table table) {
@@ -150,7 +158,7 @@ public final class MigrationWork implements Worker {
         catalogue = now;
         wasLeader = isLeader;
         Map<String, Table> wanted = now.tables().values().stream()
-                .filter(table -> isLeader && isRunnable(table))
+                .filter(table -> isLeader && isRunnable(table) && now.tenants().obstacleToMigration(table) == null)
                 .collect(Collectors.toMap(Table::name, table -> table));
         for (String name : List.copyOf(runners.keySet())) {
             if (!wanted.containsKey(name) || !runners.get(name).fits(wanted.get(name))) {

@@ -5,7 +5,9 @@ import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.background.sink.destination.Destination;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.background.sink.lambda.LambdaRecords;
+import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.changelog.Change;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.SinkTarget;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
@@ -28,6 +30,7 @@ final class OpenSink {
     private final SinkConsumers.Parts parts;
     private final String table;
     private final StreamSink sink;
+    private final List<String> addresses;
     private final LambdaRecords records;
     private final FilterCriteria filter;
     private final Destination destination;
@@ -37,6 +40,7 @@ final class OpenSink {
         this.parts = parts;
         this.table = table.name();
         this.sink = tableSink.sink();
+        addresses = Destinations.of(sink);
         StreamSink.Selection selection = sink.selection();
         StreamSink.Endpoint endpoint = sink.endpoint();
         records = new LambdaRecords(table, selection.viewType(), parts.region());
@@ -97,13 +101,24 @@ final class OpenSink {
     }
 
     CompletionStage<SendOutcome> send(Leadership from, List<Change> changes) {
-        return from.isHeld() ? destination.send(from, changes) : CompletableFuture.completedFuture(Lane.NOT_LEADER);
+        SendOutcome obstacle = obstacle(from);
+        return obstacle == null ? destination.send(from, changes) : CompletableFuture.completedFuture(obstacle);
+    }
+
+    /** Why nothing may be sent now; null if it may. */
+    private SendOutcome obstacle(Leadership from) {
+        if (!from.isHeld()) {
+            return Lane.NOT_LEADER;
+        }
+        String denial = parts.tenants().get().obstacleToContact(Account.of(table), addresses);
+        return denial == null ? null : new SendOutcome.Waiting(denial);
     }
 
     /** Sends changes to the dead-letter target, or drops them if there is none. */
     CompletionStage<SendOutcome> abort(Leadership from, List<Change> changes, SendOutcome.Failed reason) {
-        if (!from.isHeld()) {
-            return CompletableFuture.completedFuture(Lane.NOT_LEADER);
+        SendOutcome obstacle = obstacle(from);
+        if (obstacle != null) {
+            return CompletableFuture.completedFuture(obstacle);
         }
         if (!sink.endpoint().hasDeadLetters()) {
             parts.observer().dropped(table, sink.name(), changes.size());

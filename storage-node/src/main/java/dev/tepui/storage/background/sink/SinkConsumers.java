@@ -2,6 +2,7 @@ package dev.tepui.storage.background.sink;
 
 import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.sink.destination.Destination;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
@@ -10,6 +11,7 @@ import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,7 +37,8 @@ public final class SinkConsumers {
             String region,
             PoolTime poolTime,
             RandomGenerator random,
-            SinkObserver observer) {}
+            SinkObserver observer,
+            Supplier<Tenants> tenants) {}
 
     private record Shared(OpenSink sink, int users) {}
 

@@ -11,6 +11,7 @@ import dev.tepui.storage.group.statemachine.catalogue.ReplicaJoinTransition;
 import dev.tepui.storage.group.statemachine.catalogue.RestoreTransition;
 import dev.tepui.storage.group.statemachine.catalogue.ScalingTransition;
 import dev.tepui.storage.group.statemachine.catalogue.SplitTransition;
+import dev.tepui.storage.group.statemachine.catalogue.TenantsTransition;
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -26,6 +27,7 @@ final class CatalogueDispatcher {
     private final CatalogueTransition catalogue;
     private final AttributeListsTransition attributeLists;
     private final ScalingTransition scaling;
+    private final TenantsTransition tenants;
     private final PlacementTransition placements;
     private final BackupsTransition backups;
     private final RestoreTransition restores;
@@ -41,6 +43,7 @@ final class CatalogueDispatcher {
         CatalogueRecords records = new CatalogueRecords(Shard.CATALOGUE.group());
         catalogue = new CatalogueTransition(records);
         attributeLists = new AttributeListsTransition(records);
+        tenants = new TenantsTransition(records);
         scaling = new ScalingTransition(records, catalogue);
         placements = new PlacementTransition(records.group());
         splitting = new SplitTransition(placements);
@@ -77,6 +80,9 @@ final class CatalogueDispatcher {
             case Command.SetSweeps set -> catalogue.setSweeps(set, before, writes);
             case Command.SetQuotas set -> catalogue.setQuotas(set, before, writes);
             case Command.ReplaceTakeover replace -> catalogue.replaceTakeover(replace, before, writes);
+            case Command.PutTenant put -> tenants.put(put, step);
+            case Command.KeepTenants keep -> tenants.keep(keep, step);
+            case Command.RemoveTenant remove -> tenants.remove(remove, step);
             case Command.RaiseVersion raise -> catalogue.raiseVersion(raise, before, writes);
             case Command.KeepAttributeList keep -> attributeLists.keep(keep, step);
             case Command.ReplaceTarget replace -> scaling.apply(replace, step);

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.catalogue;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -30,8 +31,6 @@ import java.util.stream.Stream;
  * @param backups the backups by ID, which sorts them in request order
  * @param jobs the jobs by ID, including finished jobs for as long as they can be queried
  * @param scaling the scalable targets by {@code ScalableDimension.text()}
- * @param sweeps the TTL sweep settings
- * @param quotas the pool's capacity quotas
  * @param attributeLists the attribute lists that DAX clients refer to by number
  * @param placement the placement of groups on members; null until one has been stored
  * @param poolVersion the format version that all members support, see {@link PoolVersion}
@@ -44,15 +43,17 @@ public record Catalogue(
         SortedMap<String, Backup> backups,
         SortedMap<String, Job> jobs,
         SortedMap<String, ScalableTarget> scaling,
-        SweepSettings sweeps,
-        Quotas quotas,
+        Settings settings,
         AttributeListRegistry attributeLists,
         Placement placement,
         int poolVersion,
         Takeover takeover,
         SortedMap<String, Table> hidden) {
 
-    /** A catalogue without a restore in place. */
+    /** What the StoragePool specifies. */
+    public record Settings(SweepSettings sweeps, Quotas quotas, Tenants tenants) {}
+
+    /** A catalogue without tenants, and without a restore in place. */
     public Catalogue(
             long version,
             SortedMap<String, Table> tables,
@@ -71,8 +72,7 @@ public record Catalogue(
                 backups,
                 jobs,
                 scaling,
-                sweeps,
-                quotas,
+                new Settings(sweeps, quotas, Tenants.NONE),
                 attributeLists,
                 placement,
                 poolVersion,
@@ -119,6 +119,28 @@ public record Catalogue(
     /** A catalogue with default sweep settings and no placement. */
     public Catalogue(long version, SortedMap<String, Table> tables) {
         this(version, tables, SweepSettings.STANDARD, null, PoolVersion.FIRST);
+    }
+
+    public SweepSettings sweeps() {
+        return settings.sweeps();
+    }
+
+    public Quotas quotas() {
+        return settings.quotas();
+    }
+
+    public Tenants tenants() {
+        return settings.tenants();
+    }
+
+    /** The tables of an account, in the order of their names. */
+    public List<Table> tablesOf(Account account) {
+        SortedMap<String, Table> range = account.isTenant()
+                ? tables.subMap(account.qualify(""), account.qualify(String.valueOf(Character.MAX_VALUE)))
+                : tables;
+        return range.values().stream()
+                .filter(table -> account.owns(table.name()))
+                .toList();
     }
 
     /** The table of that name, or null. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.catalogue;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.Table;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
@@ -103,6 +104,15 @@ public record Job(
         }
     }
 
+    public Account account() {
+        return switch (work) {
+            case Restore restore -> Account.inArn(restore.sourceTableArn()).orElse(Account.OWNER);
+            case Export export -> Account.inArn(export.tableArn()).orElse(Account.OWNER);
+            case Import files -> files.account();
+            case BulkPut put -> Account.of(put.tableName());
+        };
+    }
+
     /** Whether no part is left to do. */
     public boolean isDone() {
         return done.size() == parts;
@@ -112,7 +122,7 @@ public record Job(
     public Job withTargetTable(int table) {
         Work filling = switch (work) {
             case Restore restore -> restore.withTable(table);
-            case Import files -> new Import(table, files.request());
+            case Import files -> new Import(files.account(), table, files.request());
             case Export export -> export;
             case BulkPut put -> put;
         };
@@ -221,5 +231,10 @@ public record Job(
      * @param table the new table's number; 0 until the table exists
      * @param request the ImportTable request as JSON
      */
-    public record Import(int table, String request) implements Work {}
+    public record Import(Account account, int table, String request) implements Work {
+        /** An import of the pool's owner. */
+        public Import(int table, String request) {
+            this(Account.OWNER, table, request);
+        }
+    }
 }

@@ -158,6 +158,9 @@ public final class CommandCodec {
                     KEEP_ATTRIBUTE_LIST -> CatalogueCommandCodec.get(kind, in);
             case SET_SWEEPS,
                     SET_QUOTAS,
+                    PUT_TENANT,
+                    KEEP_TENANTS,
+                    REMOVE_TENANT,
                     REPLACE_TAKEOVER,
                     PLACE_POOL,
                     MOVE_GROUP,

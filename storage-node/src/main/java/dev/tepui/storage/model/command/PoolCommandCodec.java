@@ -6,6 +6,7 @@ import dev.tepui.storage.model.encoding.PlacementCodec;
 import dev.tepui.storage.model.encoding.ScalingCodec;
 import dev.tepui.storage.model.encoding.TableCodec;
 import dev.tepui.storage.model.encoding.TakeoverCodec;
+import dev.tepui.storage.model.encoding.TenantCodec;
 
 /**
  * Encodes and decodes the commands for the pool's settings and placement. {@link CommandCodec} describes the format.
@@ -17,6 +18,11 @@ final class PoolCommandCodec {
         switch (command) {
             case Command.SetSweeps(var sweeps) -> TableCodec.putSweeps(CommandKind.SET_SWEEPS.put(out), sweeps);
             case Command.SetQuotas(var quotas) -> ScalingCodec.putQuotas(CommandKind.SET_QUOTAS.put(out), quotas);
+            case Command.PutTenant(var tenant) -> TenantCodec.put(CommandKind.PUT_TENANT.put(out), tenant);
+            case Command.KeepTenants(var tenants) ->
+                CommandKind.KEEP_TENANTS.put(out).putList(tenants, tenant -> TenantCodec.put(out, tenant));
+            case Command.RemoveTenant(var account) ->
+                CommandKind.REMOVE_TENANT.put(out).putString(account.id());
             case Command.ReplaceTakeover(var takeover) ->
                 TakeoverCodec.put(CommandKind.REPLACE_TAKEOVER.put(out), takeover);
             case Command.PlacePool(var members, var cells, var groups) ->
@@ -40,6 +46,9 @@ final class PoolCommandCodec {
         return switch (kind) {
             case SET_SWEEPS -> new Command.SetSweeps(TableCodec.getSweeps(in));
             case SET_QUOTAS -> new Command.SetQuotas(ScalingCodec.getQuotas(in));
+            case PUT_TENANT -> new Command.PutTenant(TenantCodec.get(in));
+            case KEEP_TENANTS -> new Command.KeepTenants(in.getList(TenantCodec::get));
+            case REMOVE_TENANT -> new Command.RemoveTenant(TenantCodec.getAccount(in));
             case REPLACE_TAKEOVER -> new Command.ReplaceTakeover(TakeoverCodec.get(in));
             case PLACE_POOL ->
                 new Command.PlacePool(

@@ -1,9 +1,12 @@
 package dev.tepui.storage.model.command;
 
 import dev.tepui.storage.model.catalogue.Takeover;
+import dev.tepui.storage.model.catalogue.Tenant;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.SweepSettings;
+import java.util.List;
 
 /** Declares the {@link Command}s that change the pool's settings, version and placement in the catalogue. */
 public sealed interface PoolCommands permits Command {
@@ -15,6 +18,15 @@ public sealed interface PoolCommands permits Command {
 
     /** Catalogue: sets the pool's quotas, which apply regardless of table settings. */
     record SetQuotas(Quotas quotas) implements OfPool {}
+
+    /** Catalogue: adds or replaces a tenant. */
+    record PutTenant(Tenant tenant) implements OfPool {}
+
+    /** Catalogue: adds the tenants of a lost pool, unless their accounts are known. */
+    record KeepTenants(List<Tenant> tenants) implements OfPool {}
+
+    /** Catalogue: removes a tenant. Rejected while it has tables. */
+    record RemoveTenant(Account account) implements OfPool {}
 
     /**
      * Catalogue: replaces the takeover state. Returns {@code Reply.Done}, or is rejected if the stored state has a

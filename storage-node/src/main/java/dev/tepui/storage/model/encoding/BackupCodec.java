@@ -45,6 +45,9 @@ public final class BackupCodec {
     /** From pool version 13. The hash seed precedes the fields of a restore. */
     private static final int SEEDED_RESTORE = 5;
 
+    /** From pool version 14. The account precedes the fields of an import. */
+    private static final int TENANT_IMPORT = 6;
+
     /** A marker in place of the number of groups. Releases without split support reject it as too large. */
     private static final long SPLIT = 1L << 32;
 
@@ -200,8 +203,10 @@ public final class BackupCodec {
                         .putVarint(fromMillis)
                         .putVarint(toMillis)
                         .putString(request);
-            case Job.Import(var table, var request) ->
-                out.putByte(IMPORT).putInt(table).putString(request);
+            case Job.Import(var account, var table, var request) ->
+                (account.isTenant() ? out.putByte(TENANT_IMPORT).putString(account.id()) : out.putByte(IMPORT))
+                        .putInt(table)
+                        .putString(request);
             case BulkPut put -> BulkPutCodec.put(out.putByte(BULK_PUT), put);
         }
     }
@@ -214,6 +219,7 @@ public final class BackupCodec {
             case EXPORT ->
                 new Job.Export(in.getString(), getArchive(in), in.getVarint(), in.getVarint(), in.getString());
             case IMPORT -> new Job.Import(in.getInt(), in.getString());
+            case TENANT_IMPORT -> new Job.Import(TenantCodec.getAccount(in), in.getInt(), in.getString());
             case BULK_PUT -> BulkPutCodec.get(in);
             default -> throw new EncodingException("job of unknown kind " + kind);
         };

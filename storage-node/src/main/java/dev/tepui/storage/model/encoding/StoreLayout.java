@@ -200,6 +200,8 @@ public final class StoreLayout {
         STAGED('i'),
         /** Jobs by id. */
         JOBS('j'),
+        /** The number of a tenant's tables, in decimal digits, by account. */
+        TABLE_COUNTS('k'),
         /** Attribute lists by number, in decimal digits. */
         ATTRIBUTE_LISTS('l'),
         /** Backup ids by owner. */
@@ -207,7 +209,9 @@ public final class StoreLayout {
         /** Ids of jobs by the backup that they read. */
         READERS('r'),
         /** Tables by name. */
-        TABLES('t');
+        TABLES('t'),
+        /** Tenants by account. */
+        TENANTS('u');
 
         private final int kind;
 

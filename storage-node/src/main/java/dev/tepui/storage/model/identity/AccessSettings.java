@@ -29,7 +29,12 @@ public record AccessSettings(Mode mode, List<StaticKey> keys, List<SessionKey> s
      * @param namespace the namespace of the ServiceAccount that it represents; null for a key of the account itself
      * @param serviceAccount the name of that ServiceAccount; null for a key of the account itself
      */
-    public record StaticKey(String id, String secret, String namespace, String serviceAccount) {
+    public record StaticKey(Account account, String id, String secret, String namespace, String serviceAccount) {
+        /** A key of the owner's account. */
+        public StaticKey(String id, String secret, String namespace, String serviceAccount) {
+            this(Account.OWNER, id, secret, namespace, serviceAccount);
+        }
+
         @Override
         public String toString() {
             return "StaticKey[" + id + "]";

@@ -5,8 +5,8 @@ package dev.tepui.storage.model.identity;
  * operation requires one.
  */
 public sealed interface Principal {
-    /** The account id in all ARNs. A pool has a single account. */
-    String ACCOUNT = "000000000000";
+    /** The account in which the principal acts. */
+    Account account();
 
     /** The ARN that identifies the principal in policies and error messages. */
     String arn();
@@ -24,8 +24,13 @@ public sealed interface Principal {
         public static final Anonymous INSTANCE = new Anonymous(null);
 
         @Override
+        public Account account() {
+            return Account.OWNER;
+        }
+
+        @Override
         public String arn() {
-            return "arn:aws:iam::" + ACCOUNT + ":user/anonymous";
+            return "arn:aws:iam::" + account().id() + ":user/anonymous";
         }
     }
 
@@ -33,10 +38,15 @@ public sealed interface Principal {
      * The account's root principal: a client with a pool key that represents no ServiceAccount. It may do everything
      * that no policy explicitly denies.
      */
-    record Root(String accessKeyId) implements Principal {
+    record Root(Account account, String accessKeyId) implements Principal {
+        /** The root of the owner's account. */
+        public Root(String accessKeyId) {
+            this(Account.OWNER, accessKeyId);
+        }
+
         @Override
         public String arn() {
-            return "arn:aws:iam::" + ACCOUNT + ":root";
+            return "arn:aws:iam::" + account().id() + ":root";
         }
     }
 
@@ -46,8 +56,19 @@ public sealed interface Principal {
      * @param session the client's name for the session; free text, for display only and never for authorization
      * @param sessionPolicy the IAM policy that limits the session, as JSON; null if there is none
      */
-    record ServiceAccount(String namespace, String name, String session, String accessKeyId, String sessionPolicy)
+    record ServiceAccount(
+            Account account, String namespace, String name, String session, String accessKeyId, String sessionPolicy)
             implements Principal {
+        /** A ServiceAccount in the owner's account. */
+        public ServiceAccount(String namespace, String name, String session, String accessKeyId, String sessionPolicy) {
+            this(Account.OWNER, namespace, name, session, accessKeyId, sessionPolicy);
+        }
+
+        /** The same ServiceAccount in another account. */
+        public ServiceAccount in(Account other) {
+            return new ServiceAccount(other, namespace, name, session, accessKeyId, sessionPolicy);
+        }
+
         /** The ServiceAccount's Kubernetes user name. */
         public String user() {
             return "system:serviceaccount:" + namespace + ":" + name;
@@ -55,12 +76,12 @@ public sealed interface Principal {
 
         /** The ARN of the ServiceAccount's implicit role, which resource policies refer to. */
         public String roleArn() {
-            return "arn:aws:iam::" + ACCOUNT + ":role/" + role();
+            return "arn:aws:iam::" + account().id() + ":role/" + role();
         }
 
         @Override
         public String arn() {
-            return "arn:aws:sts::" + ACCOUNT + ":assumed-role/" + role() + "/" + session;
+            return "arn:aws:sts::" + account().id() + ":assumed-role/" + role() + "/" + session;
         }
 
         /**

@@ -4,12 +4,13 @@ package dev.tepui.storage.model.identity;
 public final class ResourceArns {
     private ResourceArns() {}
 
-    /** Returns the ARN of a resource such as {@code table/orders/index/by-date}. */
-    public static String of(String region, String resource) {
-        return "arn:aws:dynamodb:" + region + ":" + Principal.ACCOUNT + ":" + resource;
+    /** Returns the ARN of a resource such as {@code bulk-operation/ID}. */
+    public static String of(String region, Account account, String resource) {
+        return "arn:aws:dynamodb:" + region + ":" + account.id() + ":" + resource;
     }
 
+    /** Returns the ARN for a table's stored name, which a path such as {@code /index/by-date} may follow. */
     public static String ofTable(String region, String table) {
-        return of(region, "table/" + table);
+        return of(region, Account.of(table), "table/" + Account.localName(table));
     }
 }

@@ -11,7 +11,7 @@ final class ArnPattern {
 
     /** Null when everything matches. */
     private final List<Pattern> parts;
-    /** Whether region and account are ignored, because a pool has only one of each. */
+    /** Whether region and account are ignored, so that policies from AWS work unchanged. */
     private final boolean ofAnyAccount;
 
     private ArnPattern(List<Pattern> parts, boolean ofAnyAccount) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.policy;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.policy.Principals.Reach;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -101,7 +102,7 @@ public final class Policy {
                 warnings.add("Statement[" + i + "]: ForAllValues is true for a Scan, which specifies no keys, so this"
                         + " statement allows reading all items. Remove dynamodb:Scan from its actions.");
             }
-            if (!statements.get(i).canMatchTable(table)) {
+            if (!statements.get(i).canMatchTable(Account.localName(table))) {
                 warnings.add("Statement[" + i + "]: has no effect, since its Resource is not this table.");
             }
         }

@@ -9,8 +9,14 @@ import java.util.List;
  *
  * @param action the action with its service prefix, such as {@code dynamodb:GetItem}
  * @param resource an ARN, or {@code *}
+ * @param crossesAccounts whether the policy belongs to another account than the principal
  */
-public record PolicyRequest(Principal principal, String action, String resource, Keys keys) {
+public record PolicyRequest(Principal principal, String action, String resource, Keys keys, boolean crossesAccounts) {
+    /** A request within one account. */
+    public PolicyRequest(Principal principal, String action, String resource, Keys keys) {
+        this(principal, action, resource, keys, false);
+    }
+
     /** The request's condition keys. Only the keys that a policy tests are queried. */
     @FunctionalInterface
     public interface Keys {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.policy;
 
+import dev.tepui.storage.model.identity.Account;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +21,7 @@ final class PrincipalReader {
 
     static Principals read(Object value, String place) {
         if (value.equals("*")) {
-            return new Principals(true, false, Set.of(), Set.of());
+            return Principals.ALL;
         }
         Map<String, Object> members = PolicyReader.members(value, place, null);
         if (!members.keySet().equals(Set.of("AWS"))) {
@@ -31,7 +32,11 @@ final class PrincipalReader {
         boolean account = false;
         Set<String> roles = new HashSet<>();
         Set<String> sessions = new HashSet<>();
+        Set<String> identities = new HashSet<>();
         for (String text : PolicyReader.each(members.get("AWS"), place + ".AWS", PrincipalReader::checked)) {
+            identities.add(Account.inArn(text)
+                    .map(named -> named.id() + ":" + Principals.resource(text))
+                    .orElse(text + ":root"));
             Matcher role = ROLE.matcher(text);
             Matcher session = SESSION.matcher(text);
             if (role.matches()) {
@@ -43,7 +48,7 @@ final class PrincipalReader {
                 account |= !text.equals("*");
             }
         }
-        return new Principals(everyPrincipal, account, roles, sessions);
+        return new Principals(everyPrincipal, account, roles, sessions, identities);
     }
 
     private static String checked(String text) {

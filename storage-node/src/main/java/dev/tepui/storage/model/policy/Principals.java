@@ -10,12 +10,14 @@ import java.util.Set;
  * @param account whether the account itself is named, which delegates the decision to Kubernetes RBAC
  * @param roles the named ServiceAccount roles, as {@code role/NAMESPACE.NAME}
  * @param sessions the named sessions, as {@code assumed-role/NAMESPACE.NAME/SESSION}
+ * @param identities all that is named, with its account, as in {@code ID:root} and {@code ID:role/NAMESPACE.NAME}
  */
-record Principals(boolean everyPrincipal, boolean account, Set<String> roles, Set<String> sessions) {
+record Principals(
+        boolean everyPrincipal, boolean account, Set<String> roles, Set<String> sessions, Set<String> identities) {
     /** For a session policy, which applies only to its own session. */
-    static final Principals ALL = new Principals(true, false, Set.of(), Set.of());
+    static final Principals ALL = new Principals(true, false, Set.of(), Set.of(), Set.of());
 
-    static final Principals NONE = new Principals(false, false, Set.of(), Set.of());
+    static final Principals NONE = new Principals(false, false, Set.of(), Set.of(), Set.of());
 
     /** How specifically a statement matches a principal, from least to most specific. */
     enum Reach {
@@ -32,6 +34,7 @@ record Principals(boolean everyPrincipal, boolean account, Set<String> roles, Se
     Principals {
         roles = Set.copyOf(roles);
         sessions = Set.copyOf(sessions);
+        identities = Set.copyOf(identities);
     }
 
     /** Returns how a statement with this Principal element matches a caller. */
@@ -49,7 +52,18 @@ record Principals(boolean everyPrincipal, boolean account, Set<String> roles, Se
         };
     }
 
-    private static String resource(String arn) {
+    /**
+     * Like {@link #of}, for a caller from another account than the resource's. Only its exact identity can be allowed.
+     */
+    Reach ofOtherAccount(Principal caller) {
+        String prefix = caller.account().id() + ":";
+        boolean isNamed = identities.contains(prefix + resource(caller.arn()))
+                || caller instanceof Principal.ServiceAccount one
+                        && identities.contains(prefix + resource(one.roleArn()));
+        return isNamed ? Reach.IDENTITY : of(caller) == Reach.NONE ? Reach.NONE : Reach.ACCOUNT;
+    }
+
+    static String resource(String arn) {
         return arn.substring(arn.lastIndexOf(':') + 1);
     }
 }

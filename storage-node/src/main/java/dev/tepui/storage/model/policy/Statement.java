@@ -34,7 +34,9 @@ record Statement(
         if (!matchesAction(question.action())) {
             return Reach.NONE;
         }
-        Reach reach = principals.of(question.principal());
+        Reach reach = question.crossesAccounts()
+                ? principals.ofOtherAccount(question.principal())
+                : principals.of(question.principal());
         return reach != Reach.NONE && matchesResource(question) && isMet(question.keys()) ? reach : Reach.NONE;
     }
 

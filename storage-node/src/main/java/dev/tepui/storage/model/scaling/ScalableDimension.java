@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.scaling;
 
+import dev.tepui.storage.model.identity.Account;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,7 +15,16 @@ public record ScalableDimension(String table, String index, Units units) impleme
 
     /** Returns the Application Auto Scaling resource ID: {@code table/T} or {@code table/T/index/I}. */
     public String resourceId() {
-        return "table/" + table + (index == null ? "" : "/index/" + index);
+        return path(Account.localName(table));
+    }
+
+    private String path(String name) {
+        return "table/" + name + (index == null ? "" : "/index/" + index);
+    }
+
+    /** The same dimension with its table's name qualified. */
+    public ScalableDimension in(Account account) {
+        return new ScalableDimension(account.qualify(table), index, units);
     }
 
     /** Returns the Application Auto Scaling dimension name, such as {@code dynamodb:table:ReadCapacityUnits}. */
@@ -22,9 +32,9 @@ public record ScalableDimension(String table, String index, Units units) impleme
         return "dynamodb:" + (index == null ? "table" : "index") + ":" + units.displayName() + "CapacityUnits";
     }
 
-    /** Returns the resource ID and the dimension as one string. */
+    /** Returns the key in the catalogue: the resource ID with the stored name, and the dimension. */
     public String text() {
-        return resourceId() + " " + dimension();
+        return path(table) + " " + dimension();
     }
 
     /** Parses a resource ID and a dimension name. Returns null if either is invalid or they do not match. */

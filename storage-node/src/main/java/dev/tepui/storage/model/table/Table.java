@@ -1,10 +1,12 @@
 package dev.tepui.storage.model.table;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.migration.Migration;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -306,7 +308,24 @@ public record Table(
                 .toList();
     }
 
+    /** The name in the catalogue, which is qualified if the table is a tenant's. */
     public String name() {
         return definition.name();
+    }
+
+    /** The name that clients see. */
+    public String localName() {
+        return Account.localName(name());
+    }
+
+    public Account account() {
+        return Account.of(name());
+    }
+
+    /** The numbers of the table and of all its indexes. */
+    public IntStream numbers() {
+        return IntStream.concat(
+                IntStream.range(number, number + numbersTaken(definition)),
+                consumers.indexes().all().stream().mapToInt(TableIndex::number));
     }
 }

@@ -3,6 +3,7 @@ package dev.tepui.storage.node.admin;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.api.access.RecentDenials;
 import dev.tepui.storage.model.identity.AccessSettings;
+import dev.tepui.storage.model.identity.Account;
 import java.util.List;
 import java.util.Locale;
 
@@ -20,7 +21,13 @@ public record AccessState(AccessSettings settings, List<RecentDenials.Count> rej
         return new NodeStatus.Access(
                 mode.charAt(0) + mode.substring(1).toLowerCase(Locale.ROOT),
                 settings.sessionKeys().stream().map(key -> (long) key.number()).toList(),
-                rejections.stream().map(AccessState::describe).toList());
+                rejections.stream().map(AccessState::describe).toList(),
+                settings.keys().stream()
+                        .map(AccessSettings.StaticKey::account)
+                        .filter(Account::isTenant)
+                        .map(Account::id)
+                        .distinct()
+                        .toList());
     }
 
     private static NodeStatus.Rejection describe(RecentDenials.Count count) {

@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.admin;
 
 import dev.tepui.admin.AdminCodec;
+import dev.tepui.storage.model.identity.Account;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import java.net.URLDecoder;
@@ -9,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.MatchResult;
 
 /** A request to the admin port that has matched a route. */
-record AdminRequest(AdminCall call, MatchResult match) {
+record AdminRequest(AdminCall call, MatchResult match, Account account) {
     String path() {
         return call.path();
     }
@@ -21,6 +22,11 @@ record AdminRequest(AdminCall call, MatchResult match) {
     /** The URL-decoded text that the capturing group of the route's pattern has matched. */
     String pathParameter() {
         return URLDecoder.decode(match.group(1), StandardCharsets.UTF_8);
+    }
+
+    /** The stored name of the table in the {@link #pathParameter}. */
+    String table() {
+        return account.qualify(pathParameter());
     }
 
     /** The value of a query parameter, or null if it is absent. */

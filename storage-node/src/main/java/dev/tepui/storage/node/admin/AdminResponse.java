@@ -3,6 +3,8 @@ package dev.tepui.storage.node.admin;
 import dev.tepui.admin.AdminCodec;
 import dev.tepui.admin.Bodies;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
+import java.nio.charset.StandardCharsets;
 
 /** An HTTP response of the admin port. */
 public record AdminResponse(int status, String contentType, byte[] body) {
@@ -31,7 +33,12 @@ public record AdminResponse(int status, String contentType, byte[] body) {
         };
     }
 
+    /** Replaces a tenant's stored names with their local ones. */
+    AdminResponse withLocalNames(Account tenant) {
+        return text(status, contentType, new String(body, StandardCharsets.UTF_8).replace(tenant.qualify(""), ""));
+    }
+
     static AdminResponse text(int status, String contentType, String body) {
-        return new AdminResponse(status, contentType, body.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        return new AdminResponse(status, contentType, body.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,11 +1,16 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.storage.model.catalogue.Tenants;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.task.Stages;
+import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -18,6 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class AdminRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(AdminRoutes.class);
 
+    private static final Pattern OF_TENANT = Pattern.compile("/v1/tenants/([^/]+)(/.*)", Pattern.DOTALL);
+
     /** Responds to a request without blocking. An {@link IllegalArgumentException} becomes status 400. */
     interface Handler {
         CompletionStage<AdminResponse> handle(AdminRequest request);
@@ -26,6 +33,8 @@ public final class AdminRoutes {
     private record Route(Pattern pattern, Handler handler, boolean needsPool) {}
 
     private final List<Route> routes = new ArrayList<>();
+    private final List<Route> accountRoutes = new ArrayList<>();
+    private Supplier<CompletionStage<Tenants>> tenants = () -> CompletableFuture.completedFuture(Tenants.NONE);
 
     /** Adds a route that is served from the start, before this node belongs to a pool. */
     void addNodeRoute(String pattern, Handler handler) {
@@ -35,6 +44,24 @@ public final class AdminRoutes {
     /** Adds a route that responds with 503 until this node belongs to a pool. */
     void addPoolRoute(String pattern, Handler handler) {
         routes.add(new Route(Pattern.compile(pattern, Pattern.DOTALL), handler, true));
+    }
+
+    /**
+     * Adds a pool route that also exists under {@code /v1/tenants/NAMESPACE_UID}. Its handler must stay within the
+     * request's account.
+     */
+    void addAccountRoute(String pattern, Handler handler) {
+        addPoolRoute(pattern, handler);
+        accountRoutes.add(routes.getLast());
+    }
+
+    /** The patterns of the routes that exist for tenants. */
+    public List<String> accountPatterns() {
+        return accountRoutes.stream().map(route -> route.pattern().pattern()).toList();
+    }
+
+    void findTenantsIn(Supplier<CompletionStage<Tenants>> latest) {
+        tenants = latest;
     }
 
     /** Responds with 405 instead of 404 to requests for these paths that match no earlier route. */
@@ -47,17 +74,45 @@ public final class AdminRoutes {
 
     /** Passes a request to its route. Never fails. {@code hasPool} specifies whether this node belongs to a pool. */
     public CompletionStage<AdminResponse> respond(AdminCall call, boolean hasPool) {
-        for (Route route : routes) {
-            Matcher matcher = route.pattern().matcher(call.method() + " " + call.path());
+        Matcher tenant = OF_TENANT.matcher(call.path());
+        boolean isOfTenant = tenant.matches();
+        String path = isOfTenant ? "/v1" + tenant.group(2) : call.path();
+        for (Route route : isOfTenant ? accountRoutes : routes) {
+            Matcher matcher = route.pattern().matcher(call.method() + " " + path);
             if (matcher.matches()) {
-                return route.needsPool() && !hasPool
-                        ? CompletableFuture.completedFuture(notFormed())
-                        : CompletableFuture.completedFuture(new AdminRequest(call, matcher))
-                                .thenCompose(route.handler()::handle)
-                                .exceptionally(failure -> failed(call.path(), failure));
+                if (route.needsPool() && !hasPool) {
+                    return CompletableFuture.completedFuture(notFormed());
+                }
+                return isOfTenant
+                        ? runForTenant(tenant.group(1), route, call, matcher)
+                        : run(route, new AdminRequest(call, matcher, Account.OWNER));
             }
         }
         return CompletableFuture.completedFuture(AdminResponse.error(404, "NotFound", "no such path"));
+    }
+
+    private static CompletionStage<AdminResponse> run(Route route, AdminRequest request) {
+        return CompletableFuture.completedFuture(request)
+                .thenCompose(route.handler()::handle)
+                .exceptionally(failure -> failed(request.path(), failure));
+    }
+
+    private CompletionStage<AdminResponse> runForTenant(String uid, Route route, AdminCall call, MatchResult match) {
+        // The body would be lost while the tenant is looked up.
+        CompletionStage<Buffer> body = call.body().get();
+        AdminCall buffered = new AdminCall(call.method(), call.path(), call.headers(), call.parameters(), () -> body);
+        return tenants.get()
+                .thenCompose(known -> {
+                    Account account = known.all().stream()
+                            .filter(tenant -> tenant.isActive() && tenant.uid().equals(uid))
+                            .findFirst()
+                            .orElseThrow(
+                                    () -> new Groups.UnavailableException("The pool has not admitted this namespace"))
+                            .account();
+                    return run(route, new AdminRequest(buffered, match, account))
+                            .thenApply(response -> response.withLocalNames(account));
+                })
+                .exceptionally(failure -> failed(call.path(), failure));
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
@@ -32,18 +33,19 @@ public final class BackupAdmin {
 
     /** Adds its routes. */
     public void register(AdminRoutes routes, FenceAdmin fences) {
-        routes.addPoolRoute("GET /v1/backups/?", request -> list());
-        routes.addPoolRoute(
+        routes.addAccountRoute("GET /v1/backups/?", request -> list(request.account()));
+        routes.addAccountRoute(
                 "POST /v1/backups/?",
                 request -> request.body(Bodies.BackupRequest.class)
-                        .thenApply(BackupAdmin::validated)
+                        .thenApply(body -> validated(body, request.account()))
                         .thenCompose(wanted ->
                                 post(wanted, fences.attempt(request.headers(), "/v1/backups/" + wanted.resource()))));
-        routes.addPoolRoute("DELETE /v1/backups/(.+)", request -> delete(request.pathParameter()));
+        routes.addAccountRoute(
+                "DELETE /v1/backups/(.+)", request -> delete(request.account(), request.pathParameter()));
         routes.rejectOtherMethods("/v1/backups(/.*)?");
     }
 
-    CompletionStage<AdminResponse> list() {
+    CompletionStage<AdminResponse> list(Account account) {
         return tables.latest().thenCompose(catalogue -> {
             if (backups.hasObjectStore()
                     && catalogue.tables().isEmpty()
@@ -52,19 +54,25 @@ public final class BackupAdmin {
                 throw new Groups.UnavailableException(
                         "The pool has not taken over the backups of its predecessors yet");
             }
-            return TableStates.all(catalogue.backups().values(), this::describe)
+            return TableStates.all(
+                            catalogue.backups().values().stream()
+                                    .filter(backup ->
+                                            account.owns(backup.table().name()))
+                                    .toList(),
+                            this::describe)
                     .thenApply(all -> AdminResponse.json(200, new Bodies.BackupList(all)));
         });
     }
 
-    private static Bodies.BackupRequest validated(Bodies.BackupRequest body) {
+    private static Bodies.BackupRequest validated(Bodies.BackupRequest body, Account account) {
         if (!AdminJson.required("name", body.name()).matches("[a-zA-Z0-9_.-]{3,255}")) {
             throw new IllegalArgumentException(
                     "the name of a backup must have 3 to 255 letters, digits, dots, dashes or underscores");
         }
-        AdminJson.required("tableName", body.tableName());
-        AdminJson.required("resource", body.resource());
-        return body;
+        return new Bodies.BackupRequest(
+                account.qualify(AdminJson.required("tableName", body.tableName())),
+                body.name(),
+                account.qualify(AdminJson.required("resource", body.resource())));
     }
 
     CompletionStage<AdminResponse> post(Bodies.BackupRequest wanted, Attempt attemptOrNull) {
@@ -79,8 +87,14 @@ public final class BackupAdmin {
     }
 
     /** Also deletes backups that are in progress or that the pool created itself. */
-    CompletionStage<AdminResponse> delete(String id) {
-        return backups.remove(id, null)
+    CompletionStage<AdminResponse> delete(Account account, String id) {
+        return tables.latest()
+                .thenApply(catalogue -> catalogue.backups().get(id))
+                .thenCompose(
+                        backup -> backup != null && account.owns(backup.table().name())
+                                ? backups.remove(id, null)
+                                : CompletableFuture.<Reply>completedFuture(
+                                        new Reply.Rejected(Kind.BACKUP_NOT_FOUND, "Backup not found: " + id)))
                 .thenApply(reply ->
                         reply instanceof Reply.Rejected rejected ? AdminResponse.of(rejected) : AdminResponse.ok());
     }

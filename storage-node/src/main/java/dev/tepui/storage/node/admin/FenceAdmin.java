@@ -2,6 +2,7 @@ package dev.tepui.storage.node.admin;
 
 import dev.tepui.admin.Bodies;
 import dev.tepui.storage.model.command.Attempt;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.pool.catalogue.FencingTokens;
 import dev.tepui.storage.pool.catalogue.Tables;
@@ -22,10 +23,10 @@ public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator ra
 
     /** Adds its routes. */
     public void register(AdminRoutes routes) {
-        routes.addPoolRoute("POST /v1/fences", request -> request.body().thenCompose(body -> issue()));
-        routes.addPoolRoute(
+        routes.addAccountRoute("POST /v1/fences", request -> request.body().thenCompose(body -> issue()));
+        routes.addAccountRoute(
                 "POST /v1/fences/check",
-                request -> request.body(Bodies.FenceCheck.class).thenCompose(this::check));
+                request -> request.body(Bodies.FenceCheck.class).thenCompose(body -> check(request.account(), body)));
     }
 
     /** Issues the token for one change. Responds with 404, as older releases do, while the pool has no fences. */
@@ -40,8 +41,8 @@ public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator ra
     /**
      * Identifies the table that currently has a name. Responds with 409 if a later attempt has raised the body's fence.
      */
-    CompletionStage<AdminResponse> check(Bodies.FenceCheck body) {
-        String name = AdminJson.required("tableName", body.tableName());
+    CompletionStage<AdminResponse> check(Account account, Bodies.FenceCheck body) {
+        String name = account.qualify(AdminJson.required("tableName", body.tableName()));
         Fence fence = body.fence() == null ? null : Fence.parse(body.fence());
         // Only a pool with fences passes one to the operator, but this member may not know that yet.
         return tables.latest()

@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.admin;
 
 import dev.tepui.admin.MigrationState;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationProgress.Copied;
@@ -34,18 +35,20 @@ record MigrationStates(Migration migration, MigrationProgress progress, Optional
             new Problem("ProgressUnavailable", "This member cannot read the migration's progress from the catalogue."));
 
     /** Completes with null if the table has no migration. The stage never fails. */
-    static CompletionStage<MigrationState> of(Groups groups, Table table, OptionalLong poolMillis) {
+    static CompletionStage<MigrationState> of(Groups groups, Table table, OptionalLong poolMillis, Tenants tenants) {
         return table.migration() == null
                 ? CompletableFuture.completedFuture(null)
                 : Migrations.progress(groups, table)
                         .exceptionally(failure -> UNAVAILABLE)
-                        .thenApply(progress -> new MigrationStates(table.migration(), progress, poolMillis).describe());
+                        .thenApply(progress -> new MigrationStates(table.migration(), progress, poolMillis)
+                                .describe(tenants.obstacleToMigration(table)));
     }
 
-    private MigrationState describe() {
+    private MigrationState describe(String denialOrNull) {
         MigrationProgress.Phase phase = migration.phase(progress);
         boolean isInbound = migration.stage() == Migration.Stage.INBOUND;
-        Problem problem = migration.problem(progress);
+        Problem problem =
+                denialOrNull == null ? migration.problem(progress) : new Problem("AccessDenied", denialOrNull + ".");
         return new MigrationState(
                 AdminJson.tree(out -> MigrationJson.write(out, migration.spec())),
                 migration.withdrawn() || migration.stage() == Migration.Stage.ENDING,

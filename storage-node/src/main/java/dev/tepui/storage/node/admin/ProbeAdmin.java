@@ -1,12 +1,16 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.storage.model.catalogue.Tenants;
+import dev.tepui.storage.node.metrics.TenantLabels;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
+import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +30,8 @@ public record ProbeAdmin(
         Supplier<Readiness> readiness,
         ServiceReadiness service,
         Supplier<List<String>> failures,
-        CollectorRegistry metrics) {
+        CollectorRegistry metrics,
+        Supplier<Tenants> tenants) {
     /** Adds its routes. */
     public void register(AdminRoutes routes) {
         routes.addNodeRoute("GET /live", request -> probe("live", failures.get()));
@@ -48,8 +53,10 @@ public record ProbeAdmin(
 
     private AdminResponse scrape() {
         StringWriter text = new StringWriter();
+        List<Collector.MetricFamilySamples> families = Collections.list(metrics.metricFamilySamples());
+        families.replaceAll(new TenantLabels(tenants.get())::present);
         try {
-            TextFormat.write004(text, metrics.metricFamilySamples());
+            TextFormat.write004(text, Collections.enumeration(families));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

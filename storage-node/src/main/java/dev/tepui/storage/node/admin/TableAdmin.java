@@ -4,6 +4,7 @@ import dev.tepui.admin.Bodies;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.ResourcePolicies;
@@ -41,30 +42,28 @@ public final class TableAdmin {
         Function<AdminRequest, TableAdmin> forPool =
                 request -> changedBy(fences.attempt(request.headers(), request.path()));
         Function<AdminRequest, TableAdmin> forTable =
-                request -> changedBy(fences.attempt(request.headers(), "/v1/tables/" + request.pathParameter()));
-        routes.addPoolRoute("GET /v1/tables", request -> list());
-        routes.addPoolRoute(
-                "GET /v1/tables/(.*)", request -> forTable.apply(request).get(request.pathParameter()));
-        routes.addPoolRoute("PUT /v1/tables/(.*)", request -> {
+                request -> changedBy(fences.attempt(request.headers(), "/v1/tables/" + request.table()));
+        routes.addAccountRoute("GET /v1/tables", request -> list(request.account()));
+        routes.addAccountRoute(
+                "GET /v1/tables/(.*)", request -> forTable.apply(request).get(request.table()));
+        routes.addAccountRoute("PUT /v1/tables/(.*)", request -> {
             TableAdmin admin = forTable.apply(request);
-            return request.body().thenCompose(body -> admin.put(request.pathParameter(), AdminJson.putTable(body)));
+            return request.body().thenCompose(body -> admin.put(request.table(), AdminJson.putTable(body)));
         });
-        routes.addPoolRoute(
+        routes.addAccountRoute(
                 "DELETE /v1/tables/(.*)",
                 request -> forTable.apply(request)
                         .delete(
-                                request.pathParameter(),
+                                request.table(),
                                 request.queryParameter("resource"),
                                 Boolean.parseBoolean(request.queryParameter("discardUnreplicatedWrites"))));
         routes.rejectOtherMethods("/v1/tables/.*");
-        routes.addPoolRoute("PUT /v1/restores/(.*)", request -> {
+        routes.addAccountRoute("PUT /v1/restores/(.*)", request -> {
             TableAdmin admin = forPool.apply(request);
-            return request.body()
-                    .thenCompose(body -> admin.restoreInPlace(request.pathParameter(), AdminJson.object(body)));
+            return request.body().thenCompose(body -> admin.restoreInPlace(request.table(), AdminJson.object(body)));
         });
-        routes.addPoolRoute(
-                "DELETE /v1/restores/(.*)",
-                request -> forPool.apply(request).cancelRestoreInPlace(request.pathParameter()));
+        routes.addAccountRoute(
+                "DELETE /v1/restores/(.*)", request -> forPool.apply(request).cancelRestoreInPlace(request.table()));
         routes.addPoolRoute("PUT /v1/time-to-live", request -> {
             TableAdmin admin = forPool.apply(request);
             return request.body(dev.tepui.admin.SweepSettings.class).thenCompose(admin::setSweeps);
@@ -80,9 +79,9 @@ public final class TableAdmin {
         return new TableAdmin(tables.changedBy(attemptOrNull), backups, states, definitions);
     }
 
-    CompletionStage<AdminResponse> list() {
+    CompletionStage<AdminResponse> list(Account account) {
         return tables.latest()
-                .thenCompose(catalogue -> states.of(catalogue.tables().values()))
+                .thenCompose(catalogue -> states.of(catalogue.tablesOf(account)))
                 .thenApply(all -> AdminResponse.json(200, new Bodies.TableList(all)));
     }
 
@@ -93,17 +92,21 @@ public final class TableAdmin {
         });
     }
 
-    CompletionStage<AdminResponse> put(String name, AdminJson.PutTable body) {
+    CompletionStage<AdminResponse> put(String name, AdminJson.PutTable given) {
+        AccountDeclarations declarations = new AccountDeclarations(Account.of(name));
+        AdminJson.PutTable body = declarations.qualify(given);
         TableDefinition definition;
         try {
             definition = definitions.read(body.definition());
         } catch (ApiError rejected) {
             return done(AdminResponse.error(400, "Validation", rejected.getMessage()));
         }
-        if (!definition.name().equals(name)) {
+        if (!definition.name().equals(Account.localName(name))) {
             return done(
                     AdminResponse.error(400, "Validation", "definition.TableName does not match the name in the path"));
         }
+        declarations.check(definition, body, tables.current().tenants());
+        definition = definition.withName(name);
         // With invalid policies, an existing table keeps its current ones and applies the other changes. A new table
         // denies everything.
         String rejection = tables.current().get(name) == null
@@ -161,7 +164,10 @@ public final class TableAdmin {
         if (source == null) {
             throw new IllegalArgumentException("restoreFrom must be an object");
         }
-        return tables.restoreInPlace(name, AdminJson.string(body, "tableId"), source)
+        return tables.restoreInPlace(
+                        name,
+                        AdminJson.string(body, "tableId"),
+                        new AccountDeclarations(Account.of(name)).qualify(source))
                 .thenCompose(reply -> latest(name, reply));
     }
 

@@ -123,7 +123,7 @@ public final class TableStates {
                         groups, table, now.orElse(0), parts.obstacle().get())
                 .toCompletableFuture();
         CompletableFuture<MigrationState> migration =
-                MigrationStates.of(groups, table, now).toCompletableFuture();
+                MigrationStates.of(groups, table, now, known.tenants()).toCompletableFuture();
         CompletableFuture<List<TableState.Replica>> replicas =
                 all(consumers.replicas().all(), replica -> ReplicaStates.of(groups, table, replica));
 

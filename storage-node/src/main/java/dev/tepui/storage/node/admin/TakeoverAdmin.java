@@ -7,6 +7,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import java.util.List;
@@ -25,17 +26,23 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
 
     /** Adds the routes. */
     public void register(AdminRoutes routes) {
-        routes.addPoolRoute("GET /v1/takeover", request -> get(request.queryParameter("table")));
-        routes.addPoolRoute(
+        routes.addAccountRoute(
+                "GET /v1/takeover",
+                request -> get(request.account(), request.account().qualify(request.queryParameter("table"))));
+        routes.addAccountRoute(
                 "PUT /v1/takeover",
-                request -> request.body(Bodies.RecoveryDecision.class).thenCompose(this::put));
+                request ->
+                        request.body(Bodies.RecoveryDecision.class).thenCompose(body -> put(request.account(), body)));
     }
 
-    /** The state with all held tables, or only with the named one. */
-    private CompletionStage<AdminResponse> get(String tableOrNull) {
+    /** The state with an account's held tables, or only with the named one. */
+    private CompletionStage<AdminResponse> get(Account account, String tableOrNull) {
         return gate.afterSearch(SEARCH_MILLIS, Objects.requireNonNullElse(tableOrNull, ""))
                 .thenApply(catalogue -> {
-                    Takeover takeover = state(catalogue, gate.hasObjectStore());
+                    Takeover all = state(catalogue, gate.hasObjectStore());
+                    Takeover takeover = all.skipping(all.tables().keySet().stream()
+                            .filter(name -> !account.owns(name))
+                            .toList());
                     List<HeldTable> tables = takeover.held().stream()
                             .filter(table -> tableOrNull == null
                                     || tableOrNull.equals(table.lineage().name()))
@@ -45,11 +52,15 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
                 });
     }
 
-    /** Declares exactly {@code lostPools} lost, and skips the recovery of the tables in {@code skip}. */
-    private CompletionStage<AdminResponse> put(Bodies.RecoveryDecision body) {
+    /**
+     * Declares exactly {@code lostPools} lost, which only the owner can, and skips the recovery of the tables in
+     * {@code skip}.
+     */
+    private CompletionStage<AdminResponse> put(Account account, Bodies.RecoveryDecision body) {
         return gate.updater()
-                .update(takeover -> takeover.declaringLost(body.lostPools()).skipping(body.skip()))
-                .thenCompose(done -> get(null));
+                .update(takeover -> (account.isTenant() ? takeover : takeover.declaringLost(body.lostPools()))
+                        .skipping(body.skip().stream().map(account::qualify).toList()))
+                .thenCompose(done -> get(account, null));
     }
 
     /** The state for the node's status; null if there is nothing to recover. */

@@ -134,6 +134,6 @@ public final class DeliveryMetrics implements DeliveryObserver, SinkObserver {
 
     private String[] labels(String table, String kind, String consumer) {
         String label = tables.of(table);
-        return new String[] {label, kind, label.equals(TableLabels.OTHER_TABLES) ? label : consumer};
+        return new String[] {label, kind, TableLabels.isTableName(label) ? consumer : TableLabels.OTHER_TABLES};
     }
 }

@@ -100,7 +100,7 @@ public final class RecoveryMetrics extends Collector {
     }
 
     private static String label(Map<String, Long> known, String table) {
-        return known.containsKey(table) || known.size() < TableLabels.TABLES_MAX ? table : TableLabels.OTHER_TABLES;
+        return known.containsKey(table) || known.size() < TableLabels.TABLES_MAX ? table : TableLabels.others(table);
     }
 
     private long latestRecoveryPoint(int group, Table table) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.metrics;
 
+import dev.tepui.storage.model.identity.Account;
 import io.prometheus.client.Collector;
 import io.prometheus.client.SimpleCollector;
 import java.util.List;
@@ -10,7 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Bounds the cardinality of the label {@code table}. The first {@value #TABLES_MAX} tables that were used and still
- * exist get their own value, and all others share {@value #OTHER_TABLES}. Thread-safe and cheap on hot paths.
+ * exist get their own value, and all others of an account share {@value #OTHER_TABLES}. Thread-safe and cheap on hot
+ * paths.
  */
 final class TableLabels {
     /** The maximum number of tables with their own label value. */
@@ -32,16 +34,21 @@ final class TableLabels {
             return known;
         }
         if (tables.get() >= TABLES_MAX) {
-            return OTHER_TABLES;
+            return others(table);
         }
         if (tables.incrementAndGet() > TABLES_MAX) {
             tables.decrementAndGet();
-            return OTHER_TABLES;
+            return others(table);
         }
         if (labels.putIfAbsent(table, table) != null) {
             tables.decrementAndGet();
         }
         return table;
+    }
+
+    /** The label value for the further tables of this table's account, so that its chargeback stays complete. */
+    static String others(String table) {
+        return Account.of(table).qualify(OTHER_TABLES);
     }
 
     /** Removes and returns the tables that no longer exist, which frees their slots for others. */
@@ -64,7 +71,7 @@ final class TableLabels {
 
     /** Whether a value of the label is the name of a table. */
     static boolean isTableName(String label) {
-        return !label.isEmpty() && !label.equals(OTHER_TABLES);
+        return !label.isEmpty() && !label.endsWith(OTHER_TABLES);
     }
 
     /** Removes all series of a table, regardless of their other labels. */

@@ -53,7 +53,7 @@ public final class TableLimitMetrics extends Collector {
             for (Part part : parts(table.definition())) {
                 List<String> labels = hasLabel
                         ? List.of(table.name(), part.index() == null ? "" : part.index())
-                        : List.of(TableLabels.OTHER_TABLES, "");
+                        : List.of(TableLabels.others(table.name()), "");
                 for (Units units : Units.values()) {
                     ScalableDimension dimension = new ScalableDimension(table.name(), part.index(), units);
                     add(values.get(PROVISIONED.get(units)), labels, of(part.provisioned(), units));

@@ -53,7 +53,7 @@ public final class TableSizeMetrics extends Collector {
             for (int group : led()) {
                 int tables = 0;
                 for (Table table : sources.catalogue().get().tables().values()) {
-                    String label = tables++ < TableLabels.TABLES_MAX ? table.name() : TableLabels.OTHER_TABLES;
+                    String label = tables++ < TableLabels.TABLES_MAX ? table.name() : TableLabels.others(table.name());
                     sizes.merge(label, statistics(group, table.number()), ReadReply.StatisticsAre::plus);
                     indexes(table)
                             .forEach((index, number) -> indexes.merge(

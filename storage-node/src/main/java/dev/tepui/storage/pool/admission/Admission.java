@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.admission;
 
 import dev.tepui.storage.group.consensus.LatencyHistogram;
+import dev.tepui.storage.model.identity.Account;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import java.util.function.IntFunction;
 
 /**
  * Decides which of a member's requests run now, which wait and which are rejected. Each {@link Gate} has a
@@ -62,6 +64,7 @@ public final class Admission {
 
     private final Timing timing;
     private final DoubleSupplier cpuLoad;
+    private final IntFunction<Account> accounts;
     private final BackgroundBudget budget;
     private final Map<Gate, State> gates = new EnumMap<>(Gate.class);
     private final TableUsage usage = new TableUsage();
@@ -78,11 +81,12 @@ public final class Admission {
 
     /** Creates the admission of a member whose CPU load is unknown, so that no {@link Pace} applies. */
     public Admission(Timing timing, int cpus) {
-        this(timing, cpus, () -> -1);
+        this(timing, cpus, () -> -1, table -> Account.OWNER);
     }
 
     /** Creates the admission of a member. {@code cpuLoad} returns the busy share of its CPUs since the last call. */
-    public Admission(Timing timing, int cpus, DoubleSupplier cpuLoad) {
+    public Admission(Timing timing, int cpus, DoubleSupplier cpuLoad, IntFunction<Account> accounts) {
+        this.accounts = accounts;
         this.timing = timing;
         this.cpuLoad = cpuLoad;
         this.budget = new BackgroundBudget(timing, cpus);
@@ -105,12 +109,12 @@ public final class Admission {
     public CompletableFuture<Ticket> enter(Gate gate, Demand demand) {
         long now = timing.nowNanos();
         State state = gates.get(gate);
-        Ticket ticket = new Ticket(this, gate, demand, now);
+        Ticket ticket = new Ticket(this, gate, demand, accounts.apply(demand.table()), now);
         boolean isAdmitted;
         boolean needsTimer = false;
         synchronized (this) {
             advance(now);
-            usage.charge(ticket, state.queue.hasRequestsOf(demand.table()));
+            usage.charge(ticket, state.queue.hasRequestsOf(demand.table()), state.queue.hasRequestsOf(ticket.account));
             ticket.overtakes = ticket.isLight && state.window.hasRoomToOvertake();
             isAdmitted = ticket.overtakes || state.queue.isEmpty() && state.hasRoom();
             if (isAdmitted) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.admission;
 
+import dev.tepui.storage.model.identity.Account;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,13 +15,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The requests that wait at one gate. Tables take turns by cost (deficit round robin), and the partition keys of a
- * table take turns by request. Not thread-safe.
+ * The requests that wait at one gate. Accounts take turns by cost (deficit round robin), and so do the tables of an
+ * account. The partition keys of a table take turns by request. Not thread-safe.
  */
 final class FairQueue {
     static final long HEAP_MAX_BYTES = 32L << 20;
 
-    /** A provisioned table gets this many times the share of another, which therefore never starves. */
+    /** A provisioned table gets this many times the share of another in its account, which therefore never starves. */
     static final int PROVISIONED_WEIGHT = 16;
 
     private static final long QUANTUM = 200;
@@ -31,24 +32,41 @@ final class FairQueue {
     /** Its multiples spread evenly over the unit interval. */
     private static final double GOLDEN_RATIO = 0.618034;
 
+    /** What takes turns by cost. */
+    private static class Share {
+        long heapBytes;
+        long credit;
+        int weight = 1;
+    }
+
+    /** The requests of one account. */
+    private static final class AccountQueue extends Share {
+        /** The tables that have requests. */
+        private final Deque<TableQueue> turns = new ArrayDeque<>();
+    }
+
     /** The requests of one table. */
-    private static final class TableQueue {
+    private static final class TableQueue extends Share {
         /** In the order of their turns. */
         private final SequencedMap<Integer, Deque<Ticket>> keys = new LinkedHashMap<>();
 
+        private final AccountQueue account;
         private int size;
-        private long heapBytes;
-        private long credit;
-        private int weight;
         private boolean servesNewest;
         private long newestUntilNanos;
+
+        TableQueue(AccountQueue account) {
+            this.account = account;
+        }
     }
 
     /** A table stays until no request waits, so that it cannot escape a debt by having one request at a time. */
     private final Map<Integer, TableQueue> tables = new HashMap<>();
 
-    /** The tables that have requests. */
-    private final Deque<TableQueue> turns = new ArrayDeque<>();
+    private final Map<Account, AccountQueue> accounts = new HashMap<>();
+
+    /** The accounts that have requests. */
+    private final Deque<AccountQueue> turns = new ArrayDeque<>();
 
     /** All requests, the oldest first. */
     private final Set<Ticket> arrivals = new LinkedHashSet<>();
@@ -66,6 +84,11 @@ final class FairQueue {
         return queue != null && queue.size > 0;
     }
 
+    boolean hasRequestsOf(Account account) {
+        AccountQueue queue = isEmpty() ? null : accounts.get(account);
+        return queue != null && !queue.turns.isEmpty();
+    }
+
     boolean hasUnpacedRequests() {
         return unpaced > 0;
     }
@@ -76,9 +99,14 @@ final class FairQueue {
 
     /** Adds a request, and rejects requests of the table with the most while they hold too much memory. */
     void add(Ticket ticket, Consumer<Ticket> rejected) {
-        TableQueue queue = tables.computeIfAbsent(ticket.demand.table(), table -> new TableQueue());
+        TableQueue queue = tables.computeIfAbsent(
+                ticket.demand.table(),
+                table -> new TableQueue(accounts.computeIfAbsent(ticket.account, account -> new AccountQueue())));
+        if (queue.account.turns.isEmpty()) {
+            turns.addLast(queue.account);
+        }
         if (queue.size == 0) {
-            turns.addLast(queue);
+            queue.account.turns.addLast(queue);
         }
         queue.weight = ticket.demand.provisioned() ? PROVISIONED_WEIGHT : 1;
         queue.keys
@@ -90,7 +118,7 @@ final class FairQueue {
         ticket.deadlineNanos = ticket.arrivedNanos + WAIT_MIN_NANOS + (long) (jitter * JITTER_NANOS);
         arrivals.add(ticket);
         while (heapBytes > HEAP_MAX_BYTES) {
-            TableQueue largest = Collections.max(turns, Comparator.comparingLong(table -> table.heapBytes));
+            TableQueue largest = largest(largest(turns).turns);
             Deque<Ticket> longest =
                     Collections.max(largest.keys.reversed().values(), Comparator.comparingInt(Deque::size));
             Rejection cause = cause(largest, longest, Rejection.MEMORY);
@@ -98,14 +126,23 @@ final class FairQueue {
         }
     }
 
+    private static <T extends Share> T largest(Deque<T> shares) {
+        return Collections.max(shares, Comparator.comparingLong(share -> share.heapBytes));
+    }
+
+    private static <T extends Share> T next(Deque<T> shares) {
+        T share = shares.getFirst();
+        while (share.credit <= 0) {
+            share.credit += QUANTUM * share.weight;
+            shares.addLast(shares.removeFirst());
+            share = shares.getFirst();
+        }
+        return share;
+    }
+
     /** Removes the request whose turn it is. The queue must not be empty. */
     Ticket poll(long nowNanos) {
-        TableQueue queue = turns.getFirst();
-        while (queue.credit <= 0) {
-            queue.credit += QUANTUM * queue.weight;
-            turns.addLast(turns.removeFirst());
-            queue = turns.getFirst();
-        }
+        TableQueue queue = next(next(turns).turns);
         queue.servesNewest &= nowNanos - queue.newestUntilNanos < 0;
         SequencedMap<Integer, Deque<Ticket>> order = queue.servesNewest ? queue.keys.reversed() : queue.keys;
         Map.Entry<Integer, Deque<Ticket>> key = order.firstEntry();
@@ -114,6 +151,7 @@ final class FairQueue {
                 : key.getValue().removeFirst();
         order.putLast(key.getKey(), key.getValue());
         queue.credit -= ticket.cost;
+        queue.account.credit -= ticket.cost;
         onRemoved(queue, ticket);
         return ticket;
     }
@@ -165,10 +203,14 @@ final class FairQueue {
             queue.keys.remove(ticket.demand.key());
         }
         if (queue.size == 0) {
-            turns.remove(queue);
+            queue.account.turns.remove(queue);
+        }
+        if (queue.account.turns.isEmpty()) {
+            turns.remove(queue.account);
         }
         if (turns.isEmpty()) {
             tables.clear();
+            accounts.clear();
         }
     }
 
@@ -176,6 +218,7 @@ final class FairQueue {
         queue.size += sign;
         unpaced += ticket.isPaced ? 0 : sign;
         queue.heapBytes += (long) sign * ticket.heapBytes();
+        queue.account.heapBytes += (long) sign * ticket.heapBytes();
         heapBytes += (long) sign * ticket.heapBytes();
     }
 }

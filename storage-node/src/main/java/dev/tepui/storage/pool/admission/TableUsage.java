@@ -1,10 +1,14 @@
 package dev.tepui.storage.pool.admission;
 
+import dev.tepui.storage.model.identity.Account;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How much each table has recently asked of this member, and what its open-ended reads cost. Not thread-safe. */
+/**
+ * How much each account and table has recently asked of this member, and what its open-ended reads cost. Not
+ * thread-safe.
+ */
 final class TableUsage {
     /** A table is light if another one asks for this many times as much. */
     private static final int LIGHT_FACTOR = 4;
@@ -45,46 +49,82 @@ final class TableUsage {
         }
     }
 
-    private final Map<Integer, Usage> tables = new HashMap<>();
-    private double heaviest;
+    private static final class AccountUsage {
+        private final Map<Integer, Usage> tables = new HashMap<>();
+        private double heaviestTable;
+        private double cost;
+
+        /** The cost of the requests that are favoured over the account's heaviest table or key. */
+        private double favouredCost;
+
+        void decay(double factor) {
+            heaviestTable = 0;
+            cost *= factor;
+            favouredCost *= factor;
+            for (Usage usage : tables.values()) {
+                usage.cost *= factor;
+                usage.lead *= factor;
+                heaviestTable = Math.max(heaviestTable, usage.cost);
+            }
+            tables.values().removeIf(usage -> usage.cost < 1);
+        }
+    }
+
+    private final Map<Account, AccountUsage> accounts = new HashMap<>();
+    private double heaviestAccount;
 
     /**
      * Charges a request that has arrived. Sets its cost, and whether it is light or paced.
      *
      * @param isWaiting whether requests of the table wait; it would then ask for more if it could
      */
-    void charge(Ticket ticket, boolean isWaiting) {
+    void charge(Ticket ticket, boolean isWaiting, boolean isAccountWaiting) {
         Demand demand = ticket.demand;
-        Usage usage = tables.computeIfAbsent(demand.table(), table -> new Usage());
+        AccountUsage account = accounts.computeIfAbsent(ticket.account, unknown -> new AccountUsage());
+        Usage usage = account.tables.computeIfAbsent(demand.table(), table -> new Usage());
         Long estimate = usage.estimates.get(demand.kind());
         ticket.cost = estimate == null ? demand.cost() : estimate;
         usage.add(demand.key(), ticket.cost);
-        heaviest = Math.max(heaviest, usage.cost);
+        account.cost += ticket.cost;
+        account.heaviestTable = Math.max(account.heaviestTable, usage.cost);
+        heaviestAccount = Math.max(heaviestAccount, account.cost);
         boolean isBesideHotKey = usage.isBesideHotKey(demand.key());
-        ticket.isPaced = !isBesideHotKey && UNPACED_FACTOR * usage.cost > heaviest;
-        ticket.isLight = isBesideHotKey || !isWaiting && LIGHT_FACTOR * usage.cost <= heaviest;
+        ticket.isPaced = !isBesideHotKey && UNPACED_FACTOR * usage.cost > account.heaviestTable;
+        ticket.isLight = isBesideHotKey || !isWaiting && LIGHT_FACTOR * usage.cost <= account.heaviestTable;
+        account.favouredCost += ticket.isPaced ? 0 : ticket.cost;
+        if (accounts.size() > 1) {
+            compareAccounts(ticket, account, isAccountWaiting);
+        }
+    }
+
+    /** An account's small tables stay favoured only while all of them together are small. */
+    private void compareAccounts(Ticket ticket, AccountUsage account, boolean isWaiting) {
+        boolean mayFavour = LIGHT_FACTOR * account.favouredCost <= heaviestAccount;
+        ticket.isPaced = (ticket.isPaced || !mayFavour) && UNPACED_FACTOR * account.cost > heaviestAccount;
+        ticket.isLight = ticket.isLight && mayFavour || !isWaiting && LIGHT_FACTOR * account.cost <= heaviestAccount;
     }
 
     /** Corrects the charge and the estimate with what a successful request has read. */
     void correct(Ticket ticket) {
-        Usage usage = ticket.demand.kind().isOpenEnded() ? tables.get(ticket.demand.table()) : null;
+        AccountUsage account = ticket.demand.kind().isOpenEnded() ? accounts.get(ticket.account) : null;
+        Usage usage = account == null ? null : account.tables.get(ticket.demand.table());
         if (usage != null) {
             long cost = Costs.ofRead(1, ticket.servedBytes);
             usage.estimates.merge(
                     ticket.demand.kind(), cost, (known, latest) -> Math.round(known + CORRECTION * (latest - known)));
             usage.add(ticket.demand.key(), cost - ticket.cost);
+            account.cost = Math.max(usage.cost, account.cost + cost - ticket.cost);
         }
     }
 
     /** Ends some intervals, and forgets the tables that have been unused for several seconds. */
     void advance(long elapsed) {
         double decay = Math.pow(DECAY, elapsed);
-        heaviest = 0;
-        for (Usage usage : tables.values()) {
-            usage.cost *= decay;
-            usage.lead *= decay;
-            heaviest = Math.max(heaviest, usage.cost);
+        heaviestAccount = 0;
+        for (AccountUsage account : accounts.values()) {
+            account.decay(decay);
+            heaviestAccount = Math.max(heaviestAccount, account.cost);
         }
-        tables.values().removeIf(usage -> usage.cost < 1);
+        accounts.values().removeIf(account -> account.tables.isEmpty());
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.admission;
 
+import dev.tepui.storage.model.identity.Account;
 import java.util.concurrent.CompletableFuture;
 
 /** One request at one {@link Gate}, from its arrival until it is rejected or released. */
@@ -14,6 +15,7 @@ public final class Ticket {
 
     final Gate gate;
     final Demand demand;
+    final Account account;
     final long arrivedNanos;
     final CompletableFuture<Ticket> decided = new CompletableFuture<>();
 
@@ -32,10 +34,11 @@ public final class Ticket {
 
     private final Admission admission;
 
-    Ticket(Admission admission, Gate gate, Demand demand, long arrivedNanos) {
+    Ticket(Admission admission, Gate gate, Demand demand, Account account, long arrivedNanos) {
         this.admission = admission;
         this.gate = gate;
         this.demand = demand;
+        this.account = account;
         this.arrivedNanos = arrivedNanos;
     }
 

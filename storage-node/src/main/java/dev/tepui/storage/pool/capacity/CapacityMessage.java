@@ -26,6 +26,7 @@ final class CapacityMessage {
                 case OWN -> 0;
                 case TABLE_QUOTA -> 1;
                 case POOL_QUOTA -> 2;
+                case TENANT_QUOTA -> 3;
             });
 
     private static final CodeTable<Units> UNITS = CodeTable.of(Units.class, constant -> switch (constant) {
@@ -55,7 +56,7 @@ final class CapacityMessage {
         }
 
         private static Use get(BinaryReader in) {
-            BudgetId budget = new BudgetId((int) in.getVarint(), in.getCode(BUDGET_KINDS), in.getCode(UNITS));
+            BudgetId budget = new BudgetId(in.getVarint(), in.getCode(BUDGET_KINDS), in.getCode(UNITS));
             return new Use(budget, in.getVarint(), getNumber(in), getNumber(in), getNumber(in));
         }
     }

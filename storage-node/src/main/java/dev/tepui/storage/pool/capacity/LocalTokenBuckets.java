@@ -1,6 +1,6 @@
 package dev.tepui.storage.pool.capacity;
 
-import dev.tepui.storage.model.scaling.Quotas;
+import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.capacity.CapacityMessage.Response;
 import dev.tepui.storage.pool.capacity.CapacityMessage.UsageReport;
@@ -34,7 +34,7 @@ public final class LocalTokenBuckets implements TableCapacities {
     private final String node;
     private final CapacityCoordinatorClient coordinatorClient;
     private final Scheduler scheduler;
-    private final Supplier<Quotas> quotas;
+    private final Supplier<Catalogue.Settings> settings;
     private final Map<BudgetId, LocalTokenBucket> shares = new ConcurrentHashMap<>();
 
     /** The buckets with unreported usage, each listed once. */
@@ -50,14 +50,17 @@ public final class LocalTokenBuckets implements TableCapacities {
      * Creates an instance with no buckets.
      *
      * @param node this node's address
-     * @param quotas the pool's quotas, as known to this node
+     * @param settings the quotas of the pool and its tenants, as known to this node
      */
     public LocalTokenBuckets(
-            String node, CapacityCoordinatorClient keeping, Scheduler scheduler, Supplier<Quotas> quotas) {
+            String node,
+            CapacityCoordinatorClient keeping,
+            Scheduler scheduler,
+            Supplier<Catalogue.Settings> settings) {
         this.node = node;
         this.coordinatorClient = keeping;
         this.scheduler = scheduler;
-        this.quotas = quotas;
+        this.settings = settings;
         forgotAtMillis = scheduler.nowMillis();
     }
 
@@ -68,7 +71,9 @@ public final class LocalTokenBuckets implements TableCapacities {
 
     @Override
     public TableCapacity of(Table table) {
-        List<TableLimit> limits = TableLimit.of(table, quotas.get());
+        Catalogue.Settings known = settings.get();
+        List<TableLimit> limits =
+                TableLimit.of(table, known.quotas(), known.tenants().limitsOf(table.account()));
         if (limits.isEmpty()) {
             return TableCapacity.UNLIMITED;
         }

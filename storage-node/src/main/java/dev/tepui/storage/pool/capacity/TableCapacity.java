@@ -41,7 +41,9 @@ public interface TableCapacity {
         /** The pool's quota per table. */
         TABLE_QUOTA,
         /** The pool's quota for all tables together. */
-        POOL_QUOTA
+        POOL_QUOTA,
+        /** The quota for all tables of a tenant together. */
+        TENANT_QUOTA
     }
 
     /**

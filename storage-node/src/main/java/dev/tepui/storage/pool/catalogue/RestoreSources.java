@@ -54,7 +54,9 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         }
         if (source.importArn() != null) {
             Job job = catalogue.jobs().get(after(IMPORT, source.importArn()));
-            return job != null && job.work() instanceof Job.Import
+            return job != null
+                            && job.work() instanceof Job.Import
+                            && job.account().owns(target.name())
                     ? begin.apply(job)
                     : rejected(Kind.NOT_FOUND, "Import not found: " + source.importArn());
         }
@@ -156,10 +158,14 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         return (millis + SECOND_MILLIS / 2) / SECOND_MILLIS * SECOND_MILLIS;
     }
 
-    private static Backup backup(String arn, Catalogue catalogue) {
+    private Backup backup(String arn, Catalogue catalogue) {
         String id = after(BACKUP, arn);
         Backup backup = catalogue.backups().get(id);
-        return backup != null && arn.endsWith(":table/" + backup.table().name() + BACKUP + id) ? backup : null;
+        return backup != null
+                        && backup.table().account().owns(target.name())
+                        && arn.endsWith(":table/" + backup.table().localName() + BACKUP + id)
+                ? backup
+                : null;
     }
 
     /** Empty if the ARN is of another kind. */

@@ -88,6 +88,9 @@ public final class UpgradeGate {
             case Command.FinishSplit ignored -> feature == PoolFeature.SPLITS;
             case Command.ChangeMembers ignored -> feature == PoolFeature.MEMBER_CHANGES;
             case Command.NoteNewMembers ignored -> feature == PoolFeature.MEMBER_CHANGES;
+            case Command.PutTenant ignored -> feature == PoolFeature.TENANTS;
+            case Command.KeepTenants ignored -> feature == PoolFeature.TENANTS;
+            case Command.RemoveTenant ignored -> feature == PoolFeature.TENANTS;
             case Command.SetQuotas ignored -> feature == PoolFeature.QUOTAS;
             case Command.ReplaceTarget ignored -> feature == PoolFeature.TABLE_AUTOSCALING;
             case Command.BeginStamps ignored -> feature == PoolFeature.GLOBAL_TABLES;

@@ -130,6 +130,14 @@ public interface Groups {
         }
     }
 
+    /** The write would add data, and its tenant has reached its storage quota. Nothing was done. */
+    final class QuotaExceededException extends StorageFullException {
+        public QuotaExceededException() {
+            super("The namespace has reached its storage quota; nothing was changed. Delete items, or ask the pool's"
+                    + " owner to raise the quota");
+        }
+    }
+
     /** The write may or may not have been applied, and may still be applied later. */
     final class OutcomeUnknownException extends OperationalException {
         /** Creates the exception; the message is for logs. */

@@ -22,14 +22,18 @@ public final class ProtectedGroups implements Groups {
     private final Groups groups;
     private final IntPredicate tooLow;
     private final Predicate<Command> tooManyVectors;
+    private final IntPredicate isOverQuota;
 
     /**
      * Wraps the groups.
      *
      * @param tooLow whether a group must accept no more data, see {@link ResourcePressure#areDisksTooLowFor}
      * @param tooManyVectors whether a command would add vectors that do not fit in memory, see {@link VectorWrites}
+     * @param isOverQuota whether a table must not grow, see {@link StorageQuotas}
      */
-    public ProtectedGroups(Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors) {
+    public ProtectedGroups(
+            Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors, IntPredicate isOverQuota) {
+        this.isOverQuota = isOverQuota;
         this.groups = groups;
         this.tooLow = tooLow;
         this.tooManyVectors = tooManyVectors;
@@ -42,8 +46,11 @@ public final class ProtectedGroups implements Groups {
 
     @Override
     public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
-        if (tooLow.test(group) && addsData(command)) {
+        if (tooLow.test(group) && addsData(command, table -> true)) {
             return CompletableFuture.failedFuture(new StorageFullException());
+        }
+        if (addsData(command, isOverQuota)) {
+            return CompletableFuture.failedFuture(new QuotaExceededException());
         }
         if (tooManyVectors.test(command)) {
             return CompletableFuture.failedFuture(new VectorMemoryFullException());
@@ -52,23 +59,26 @@ public final class ProtectedGroups implements Groups {
     }
 
     /** An update may shrink an item, but that is unknown here and not the usual case. */
-    private static boolean addsData(Command command) {
+    private static boolean addsData(Command command, IntPredicate toTable) {
         return switch (command) {
-            case Command.PutItem put -> true;
-            case Command.UpdateItem update -> true;
-            case Command.WriteItems(var writes) -> writes.stream().anyMatch(ProtectedGroups::addsData);
-            case Command.BulkPutItems puts -> true;
+            case Command.PutItem put -> toTable.test(put.write().key().table());
+            case Command.UpdateItem update -> toTable.test(update.write().key().table());
+            case Command.WriteItems(var writes) -> writes.stream().anyMatch(write -> addsData(write, toTable));
+            case Command.BulkPutItems puts -> puts.puts().stream().anyMatch(put -> addsData(put, toTable));
             case Command.PrepareTransaction prepare ->
-                prepare.actions().stream().anyMatch(ProtectedGroups::addsData);
+                prepare.actions().stream().anyMatch(write -> addsData(write, toTable));
             // The coordinator's own part, which has not been prepared, so it can still be rejected.
-            case Command.CommitTransaction commit -> commit.actions().stream().anyMatch(ProtectedGroups::addsData);
+            case Command.CommitTransaction commit ->
+                commit.actions().stream().anyMatch(write -> addsData(write, toTable));
             // Index backfills and restores resume when there is space again.
-            case Command.RecordItems items -> true;
-            case Command.LoadItems items -> true;
+            case Command.RecordItems items -> toTable.test(items.table());
+            case Command.LoadItems items -> toTable.test(items.table());
             // The other region retries them.
             case Command.ReplicateItems(var table, var items, var indexes) ->
-                items.stream().anyMatch(item -> item.version().item() != null);
-            case Command.MigrateItems migrate -> migrate.items().stream().anyMatch(item -> item.item() != null);
+                toTable.test(table)
+                        && items.stream().anyMatch(item -> item.version().item() != null);
+            case Command.MigrateItems migrate ->
+                toTable.test(migrate.table()) && migrate.items().stream().anyMatch(item -> item.item() != null);
             default -> false;
         };
     }
@@ -95,6 +105,6 @@ public final class ProtectedGroups implements Groups {
 
     @Override
     public Groups timedBy(Timeline request) {
-        return new ProtectedGroups(groups.timedBy(request), tooLow, tooManyVectors);
+        return new ProtectedGroups(groups.timedBy(request), tooLow, tooManyVectors, isOverQuota);
     }
 }

@@ -16,7 +16,7 @@ public interface AccessReviews {
      * Checks which grants a ServiceAccount currently has.
      *
      * @param user the ServiceAccount's Kubernetes user name
-     * @param grants at most {@value #GRANTS_MAX}
+     * @param grants at most {@value #GRANTS_MAX}, all of one account
      * @return the results in the same order; fails if there is no response
      */
     CompletionStage<List<Boolean>> ask(String user, List<Grant> grants);

@@ -1,6 +1,9 @@
 package dev.tepui.storage.pool.provisioning;
 
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.model.catalogue.Tenants;
+import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.http.BoundedRequest;
 import io.vertx.core.Future;
@@ -78,6 +81,16 @@ public final class OperatorConnection implements AutoCloseable {
                                 : new Groups.UnavailableException(
                                         "the operator cannot be reached: " + FailureText.of(failure))))
                 .toCompletionStage();
+    }
+
+    /** The headers of a call for an account, which name the namespace of a tenant. */
+    static MultiMap headers(Account account, Tenants tenants) {
+        MultiMap headers = MultiMap.caseInsensitiveMultiMap();
+        if (!tenants.isActive(account)) {
+            throw new Provisioning.RejectedException(Reply.Rejected.Kind.VALIDATION, Tenants.notShared(account));
+        }
+        tenants.find(account).ifPresent(tenant -> headers.add("Tepui-Tenant", tenant.namespace()));
+        return headers;
     }
 
     @Override

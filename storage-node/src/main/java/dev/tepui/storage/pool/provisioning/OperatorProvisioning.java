@@ -4,6 +4,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
@@ -60,7 +61,8 @@ public final class OperatorProvisioning implements Provisioning {
             if (present != null && present.status() != Table.Status.DELETING) {
                 throw new RejectedException(Kind.RESOURCE_IN_USE, "Table already exists: " + name);
             }
-            return call(HttpMethod.POST, TABLES, Buffer.buffer(createTableJson), headers(null, attemptOrNull))
+            checkQuota(Account.of(name));
+            return call(HttpMethod.POST, TABLES, Buffer.buffer(createTableJson), headers(name, null, attemptOrNull))
                     .thenCompose(response -> {
                         if (response.status() / 100 != 2) {
                             throw rejection(response, "Table already exists: " + name);
@@ -72,6 +74,19 @@ public final class OperatorProvisioning implements Provisioning {
                                 name, now -> now != null && now.status() != Table.Status.DELETING, declared);
                     });
         });
+    }
+
+    /** The catalogue checks this too, but only after the operator has created the resource. */
+    private void checkQuota(Account account) {
+        Catalogue catalogue = tables.current();
+        catalogue
+                .tenants()
+                .find(account)
+                .map(tenant ->
+                        tenant.obstacleToCreation(catalogue.tablesOf(account).size()))
+                .ifPresent(obstacle -> {
+                    throw new RejectedException(Kind.LIMIT_EXCEEDED, obstacle);
+                });
     }
 
     @Override
@@ -113,7 +128,7 @@ public final class OperatorProvisioning implements Provisioning {
         JsonText body = new JsonText();
         TableChangeJson.write(body, change, table.definition());
         String name = table.name();
-        return call(HttpMethod.PATCH, pathOf(name), Buffer.buffer(body.toBytes()), headers(table, attemptOrNull))
+        return call(HttpMethod.PATCH, pathOf(name), Buffer.buffer(body.toBytes()), headers(name, table, attemptOrNull))
                 .thenCompose(response -> {
                     if (response.status() / 100 != 2) {
                         throw response.status() == 404
@@ -168,7 +183,7 @@ public final class OperatorProvisioning implements Provisioning {
             if (isGoing.test(catalogue.get(name))) {
                 return CompletableFuture.completedFuture(table);
             }
-            return call(HttpMethod.DELETE, pathOf(name), Buffer.buffer(), headers(table, attemptOrNull))
+            return call(HttpMethod.DELETE, pathOf(name), Buffer.buffer(), headers(name, table, attemptOrNull))
                     .thenCompose(response -> {
                         if (response.status() / 100 != 2) {
                             throw response.status() == 404
@@ -181,7 +196,7 @@ public final class OperatorProvisioning implements Provisioning {
     }
 
     private String pathOf(String name) {
-        return TABLES + "/" + URLEncoder.encode(name, StandardCharsets.UTF_8);
+        return TABLES + "/" + URLEncoder.encode(Account.localName(name), StandardCharsets.UTF_8);
     }
 
     /**
@@ -212,8 +227,9 @@ public final class OperatorProvisioning implements Provisioning {
     }
 
     /** The operator asks the pool to check the fence and the table ID before it writes the resource. */
-    private MultiMap headers(Table tableOrNull, Attempt attemptOrNull) {
-        MultiMap headers = MultiMap.caseInsensitiveMultiMap();
+    private MultiMap headers(String name, Table tableOrNull, Attempt attemptOrNull) {
+        MultiMap headers =
+                OperatorConnection.headers(Account.of(name), tables.current().tenants());
         if (attemptOrNull != null) {
             headers.add("Tepui-Attempt", attemptOrNull.request() + "/" + attemptOrNull.number());
         }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.wire.error;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -194,7 +195,7 @@ public final class ApiError extends RuntimeException {
     }
 
     private ApiError(Type type, String message, Bytes item, List<CancellationReason> reasons) {
-        super(message, null, false, false);
+        super(Account.withLocalNames(message), null, false, false);
         this.type = type;
         this.item = item;
         this.reasons = reasons;
@@ -202,7 +203,7 @@ public final class ApiError extends RuntimeException {
     }
 
     private ApiError(Type type, String message, ThrottlingReason throttling) {
-        super(message, null, false, false);
+        super(Account.withLocalNames(message), null, false, false);
         this.type = type;
         this.item = null;
         this.reasons = List.of();

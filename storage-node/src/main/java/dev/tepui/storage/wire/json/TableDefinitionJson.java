@@ -1,5 +1,6 @@
 package dev.tepui.storage.wire.json;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.IndexDefinition;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
@@ -153,7 +154,7 @@ public final class TableDefinitionJson {
 
     /** Writes the members of a definition, to which others may be added. */
     public static void writeMembers(JsonOutput out, TableDefinition definition) {
-        out.member("TableName", definition.name());
+        out.member("TableName", Account.localName(definition.name()));
         KeysJson.write(out, definition.attributes());
         writeKeySchema(out, definition);
         LocalIndexesJson.write(out, definition);

@@ -5,7 +5,7 @@ import dev.tepui.storage.wire.shape.Structure;
 import dev.tepui.storage.wire.shape.TableArn;
 import dev.tepui.storage.wire.shape.Validation;
 
-/** Resolves the table name in a request, given as a name or as an ARN. The ARN's region and account are ignored. */
+/** Reads the local name of a table from a name or an ARN. {@code AccountScope} turns it into the stored name. */
 public final class TableName {
     private TableName() {}
 

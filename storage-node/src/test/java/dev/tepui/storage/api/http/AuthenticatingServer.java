@@ -16,6 +16,7 @@ import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.provisioning.TokenReviews;
@@ -57,8 +58,12 @@ public final class AuthenticatingServer implements AutoCloseable {
 
     AuthenticatingServer(ApiServerConfig config) {
         set(Mode.REQUIRED);
-        StsEndpoint logins =
-                new StsEndpoint(() -> settings, TokenReviews.NONE, NOW::toEpochMilli, () -> PoolVersion.NEWEST);
+        StsEndpoint logins = new StsEndpoint(
+                () -> settings,
+                TokenReviews.NONE,
+                NOW::toEpochMilli,
+                () -> PoolVersion.NEWEST,
+                namespace -> Account.OWNER);
         AccessGate.Parts parts = new AccessGate.Parts(
                 () -> settings,
                 new SignatureAuthentication(() -> settings, logins.sessions(), NOW::toEpochMilli),

@@ -47,7 +47,8 @@ class StorageFullTest {
     private final Groups groups = new ProtectedGroups(
             pool,
             group -> low,
-            new VectorWrites(() -> true, () -> true, group -> lowMemory.test(group), pool::current, pool::groupOf));
+            new VectorWrites(() -> true, () -> true, group -> lowMemory.test(group), pool::current, pool::groupOf),
+            table -> false);
     private final Operations operations =
             new Operations(MODEL, pool.environment(groups, ItemSize.COLLECTION_MAX_BYTES), Map.of());
 

@@ -3,7 +3,9 @@ package dev.tepui.storage.api.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.SequenceNumber;
@@ -114,13 +116,16 @@ class ShardIteratorTest {
     void shouldReadArnsOfAnyRegion() {
         StreamArn arn = new StreamArn("orders", "2025-11-24T16:00:00.125");
 
-        assertThat(StreamArn.of(arn.in("us-east-1"))).isEqualTo(arn);
-        assertThat(StreamArn.of(arn.in("elsewhere"))).isEqualTo(arn);
+        assertThat(StreamArn.of(AccountScope.confinedTo(Account.OWNER), arn.in("us-east-1")))
+                .isEqualTo(arn);
+        assertThat(StreamArn.of(AccountScope.confinedTo(Account.OWNER), arn.in("elsewhere")))
+                .isEqualTo(arn);
         for (String invalid : List.of(
                 "arn:aws:dynamodb:us-east-1:000000000000:table/orders",
                 "arn:aws:kinesis:us-east-1:000000000000:table/orders/stream/x",
                 "nonsense")) {
-            assertThatThrownBy(() -> StreamArn.of(invalid)).hasMessage("Invalid StreamArn");
+            assertThatThrownBy(() -> StreamArn.of(AccountScope.confinedTo(Account.OWNER), invalid))
+                    .hasMessage("Invalid StreamArn");
         }
     }
 }

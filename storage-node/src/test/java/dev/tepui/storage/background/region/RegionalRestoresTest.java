@@ -6,6 +6,7 @@ import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.AttributeListRegistry;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -96,8 +97,7 @@ class RegionalRestoresTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                SweepSettings.STANDARD,
-                Quotas.UNLIMITED,
+                new Catalogue.Settings(SweepSettings.STANDARD, Quotas.UNLIMITED, Tenants.NONE),
                 AttributeListRegistry.NONE,
                 null,
                 PoolFeature.DISASTER_RECOVERY.since(),

@@ -6,6 +6,7 @@ import dev.tepui.storage.background.delivery.AssumedLeadership;
 import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.certificates.TestCa;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.table.SinkTarget;
 import dev.tepui.storage.model.table.SinkTarget.Http.Format;
@@ -244,7 +245,15 @@ class HttpDestinationsTest {
         DeliveryMetrics metrics = new DeliveryMetrics(new CollectorRegistry(), () -> 0);
         return new OpenSink(
                 new SinkConsumers.Parts(
-                        poster, secrets::get, null, null, "r", FakePoolTime.of(() -> 0), new Random(1), metrics),
+                        poster,
+                        secrets::get,
+                        null,
+                        null,
+                        "r",
+                        FakePoolTime.of(() -> 0),
+                        new Random(1),
+                        metrics,
+                        () -> Tenants.NONE),
                 ChangeEventsTest.ORDERS,
                 new TableSink(sink, 1, TableSink.Status.ACTIVE));
     }

@@ -257,6 +257,7 @@ class CommandCodecTest {
         ArchiveMessages.add(all);
         MigrationMessages.add(all);
         ComparisonMessages.add(all);
+        TenantMessages.add(all);
         addReplies(all);
         addReads(all);
         return all;

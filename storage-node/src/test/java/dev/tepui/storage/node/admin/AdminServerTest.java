@@ -11,6 +11,7 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.memory.MemoryStore;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -109,7 +110,8 @@ class AdminServerTest {
         addSections(status, placement);
         ServiceReadiness service = new ServiceReadiness(time::nowMillis);
         AdminRoutes routes = new AdminRoutes();
-        new ProbeAdmin(Runnable::run, () -> readiness, service, () -> failures, registry).register(routes);
+        new ProbeAdmin(Runnable::run, () -> readiness, service, () -> failures, registry, () -> Tenants.NONE)
+                .register(routes);
         new MemberAdmin(status, membership, new LeadershipBalancer(parts, (where, byNumber, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
@@ -134,14 +135,14 @@ class BackupAdminTest {
                 1,
                 new Command.NoteFailure(
                         sales().number(), ArchiveProgress.captureOf(archive), "bucket backups: access denied"));
-        assertGolden(admin.list(), "backups-creating.json");
+        assertGolden(admin.list(Account.OWNER), "backups-creating.json");
 
         String id = groups.catalogue().backups().firstKey();
         groups.apply(Replica.CATALOGUE, new Command.FinishBackup(id, NOW_MILLIS + 60_000, 3, 4_096, List.of()));
-        assertGolden(admin.list(), "backups.json");
+        assertGolden(admin.list(Account.OWNER), "backups.json");
 
-        assertThat(respond(admin.delete(id)).status()).isEqualTo(200);
-        assertThat(respond(admin.delete(id)).status()).isEqualTo(404);
+        assertThat(respond(admin.delete(Account.OWNER, id)).status()).isEqualTo(200);
+        assertThat(respond(admin.delete(Account.OWNER, id)).status()).isEqualTo(404);
         assertThat(groups.catalogue().backups()).isEmpty();
     }
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.TableChange;
@@ -84,10 +85,10 @@ class FenceAdminTest {
         Bodies.FenceCheck first =
                 new Bodies.FenceCheck("orders", Fence.of("a request", 1).text());
 
-        assertThat(json(admin.check(first)).getString("id"))
+        assertThat(json(admin.check(Account.OWNER, first)).getString("id"))
                 .isEqualTo(pool.current().get("orders").id());
         await(pool.raise(Fence.of("a request", 2)));
-        assertThat(await(admin.check(first)).status()).isEqualTo(409);
+        assertThat(await(admin.check(Account.OWNER, first)).status()).isEqualTo(409);
     }
 
     @Test

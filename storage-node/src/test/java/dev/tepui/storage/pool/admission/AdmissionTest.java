@@ -67,6 +67,36 @@ class AdmissionTest {
         assertThat(small.share()).isCloseTo(large.share(), within(0.05));
     }
 
+    /** Each thousand table numbers belong to one account. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldShareBetweenAccountsWhateverTheirTablesAndCapacity(long seed) {
+        SimulatedMember member = new SimulatedMember(Gate.PROPOSALS, seed);
+        Client one = member.writer(1_001, 1).closedLoop(300);
+        Client hundred = member.client(
+                        n -> SimulatedMember.write(2_000 + n % 100, n, 1).withProvisioned(true))
+                .closedLoop(1_000);
+
+        member.measure(ADAPTED_MILLIS, MEASURED_MILLIS);
+
+        assertThat(one.share()).isCloseTo(hundred.share(), within(0.06));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepALightAccountFastBesideAFloodOfManyTables(long seed) {
+        SimulatedMember member = new SimulatedMember(Gate.PROPOSALS, seed);
+        Client light = member.writer(1_001, 1).openLoop(100);
+        member.measure(0, MEASURED_MILLIS);
+        long aloneMillis = light.p99Millis();
+
+        member.client(n -> SimulatedMember.write(2_000 + n % 100, n, 1)).closedLoop(2_000);
+        member.measure(10_000, MEASURED_MILLIS);
+
+        assertThat(light.p99Millis()).isLessThanOrEqualTo(3 * aloneMillis + 3);
+        assertThat(light.rejections()).isEmpty();
+    }
+
     private static Demand query(int table, int number) {
         Bytes position = new Bytes(new byte[] {0, (byte) number});
         return Demand.ofRange(table, position, position);

@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.admission;
 
 import dev.tepui.storage.model.command.ItemKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -136,7 +137,7 @@ final class SimulatedMember {
     }
 
     final VirtualTime time = new VirtualTime();
-    final Admission admission = new Admission(time, 1, this::cpuLoad);
+    final Admission admission = new Admission(time, 1, this::cpuLoad, SimulatedMember::accountOf);
 
     private final Gate gate;
     private long sampledMillis;
@@ -210,5 +211,10 @@ final class SimulatedMember {
         sampledMillis = now;
         sampledMicros = doneMicros;
         return load;
+    }
+
+    /** Each thousand of table numbers belongs to one account; the first is the owner's. */
+    private static Account accountOf(int table) {
+        return table < 1_000 ? Account.OWNER : new Account(Long.toString(100_000_000_000L + table / 1_000));
     }
 }

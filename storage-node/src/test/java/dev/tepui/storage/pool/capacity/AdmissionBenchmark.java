@@ -1,9 +1,11 @@
 package dev.tepui.storage.pool.capacity;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.Units;
+import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.simulation.LocalScheduler;
 import java.util.Collections;
@@ -50,7 +52,12 @@ public class AdmissionBenchmark {
     private final TableCapacity withQuotas = capacity(MUCH, new Quotas(MUCH, MUCH, MUCH, MUCH));
 
     private TableCapacity capacity(long maximum, Quotas quotas) {
-        return new LocalTokenBuckets("a:1", keeping, scheduler, () -> quotas).of(LimitedTables.onDemand(maximum));
+        return new LocalTokenBuckets(
+                        "a:1",
+                        keeping,
+                        scheduler,
+                        () -> new Catalogue.Settings(SweepSettings.STANDARD, quotas, Tenants.NONE))
+                .of(LimitedTables.onDemand(maximum));
     }
 
     /** Stops the reporting rounds. */

@@ -1,9 +1,11 @@
 package dev.tepui.storage.pool.capacity;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.Units;
+import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
@@ -59,7 +61,8 @@ final class SimulatedNodes {
                     time,
                     () -> PoolVersion.NEWEST,
                     () -> catalogue));
-            shares = new LocalTokenBuckets(address, keeping, time, () -> quotas);
+            shares = new LocalTokenBuckets(
+                    address, keeping, time, () -> new Catalogue.Settings(SweepSettings.STANDARD, quotas, Tenants.NONE));
             network.at(address).handle(message -> {
                 messages++;
                 return keeping.handle(message);

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.Table;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which limits apply to a table. */
 class TableLimitTest {
     private static List<String> limits(Table table, Quotas quotas) {
-        return TableLimit.of(table, quotas).stream()
+        return TableLimit.of(table, quotas, Tenant.Limits.NONE).stream()
                 .map(limit -> (limit.index() == null ? "table" : "index") + " " + limit.limit() + " "
                         + limit.budget().units() + " " + limit.perSecond())
                 .toList();
@@ -50,7 +51,8 @@ class TableLimitTest {
 
     @Test
     void shouldShareOnlyTheQuotaOfThePool() {
-        List<TableLimit> limits = TableLimit.of(LimitedTables.provisioned(5, 5), new Quotas(10, 0, 20, 0));
+        List<TableLimit> limits =
+                TableLimit.of(LimitedTables.provisioned(5, 5), new Quotas(10, 0, 20, 0), Tenant.Limits.NONE);
         assertThat(limits.stream().map(TableLimit::budget).filter(budget -> budget.units() == Units.READ))
                 .containsExactly(
                         new BudgetId(LimitedTables.NUMBER, Kind.OWN, Units.READ),

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.pool.placement.Groups;
@@ -42,7 +43,7 @@ class OperatorReviewsTest {
                 .get(10, TimeUnit.SECONDS);
         connection = new OperatorConnection(
                 vertx, URI.create("http://127.0.0.1:" + operator.actualPort() + "/pool"), () -> "", null);
-        reviews = new OperatorReviews(connection, 60_000);
+        reviews = new OperatorReviews(connection, 60_000, () -> Tenants.NONE);
     }
 
     @AfterEach

@@ -21,11 +21,27 @@ public final class Client {
     private final World world;
     private final SimulatedPool pool;
     private final EventLoop loop;
+    private final SimulatedAccount account;
 
-    Client(World world, SimulatedPool pool) {
+    Client(World world, SimulatedPool pool, SimulatedAccount account) {
+        this.account = account;
         this.world = world;
         this.pool = pool;
         loop = world.loop;
+    }
+
+    public SimulatedAccount account() {
+        return account;
+    }
+
+    /** Like {@link SimulatedPool#read}, for this client's account. */
+    public Response read(String path) {
+        return pool.read(account.adminPath(path));
+    }
+
+    /** Like {@link SimulatedPool#change}, for this client's account. */
+    public Response change(String method, String path, String request) {
+        return pool.change(method, account.adminPath(path), json(request));
     }
 
     /** Sends a request without retries. */
@@ -79,7 +95,11 @@ public final class Client {
                         member == null ? null : member.process(),
                         TIMEOUT_MILLIS,
                         () -> ports.isListening()
-                                ? ports.call(operation, json, invocationOrNull)
+                                ? ports.call(
+                                        operation,
+                                        json,
+                                        invocationOrNull,
+                                        world.setup.isShared() ? account.signer() : null)
                                 : CompletableFuture.failedFuture(new OperationalException("the port is closed")))
                 .exceptionally(Response::of)
                 .join();

@@ -2,6 +2,7 @@ package dev.tepui.storage.simulation.cluster;
 
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.Authentication;
+import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.api.access.signature.RequestHead;
 import dev.tepui.storage.api.http.ApiServer;
 import dev.tepui.storage.api.operation.Call;
@@ -25,6 +26,7 @@ import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,12 +42,19 @@ final class SimulatedListeners implements Listeners {
         this.endpoints = endpoints;
     }
 
-    CompletionStage<Response> call(String operation, String json, Invocation invocation) {
+    CompletionStage<Response> call(String operation, String json, Invocation invocation, TestSigner signerOrNull) {
         ApiServer.Parts api = endpoints.api().api();
         Operations.Entry entry = api.dispatcher().named(operation);
         Caller peer = new Caller(Principal.Anonymous.INSTANCE, "pool", null, false);
-        AccessGate.AccessCheck check =
-                api.access().begin(() -> new RequestHead("POST", "/"), peer, Authentication.DYNAMODB, operation);
+        RequestHead head = new RequestHead("POST", "/").add("host", "pool");
+        if (signerOrNull != null) {
+            // An SDK corrects its clock with that of the server.
+            Instant now = Instant.ofEpochMilli(api.access().epochMillis());
+            signerOrNull
+                    .headers(now, "pool", Authentication.DYNAMODB, operation, json)
+                    .forEach(head::add);
+        }
+        AccessGate.AccessCheck check = api.access().begin(() -> head, peer, Authentication.DYNAMODB, operation);
         RequestMemory memory = new RequestMemory(api.budget());
         return CompletableFuture.completedFuture(json.getBytes(StandardCharsets.UTF_8))
                 .thenCompose(body -> {

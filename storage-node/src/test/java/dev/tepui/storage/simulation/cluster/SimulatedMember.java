@@ -14,6 +14,7 @@ import dev.tepui.storage.simulation.kernel.Situation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -79,6 +80,9 @@ public final class SimulatedMember {
                 world.receiver.credentials.toString(),
                 "TEPUI_DATA_DIR",
                 directory().toString()));
+        if (world.setup.isShared()) {
+            variables.put("TEPUI_ACCESS_FILE", world.accessFile().toString());
+        }
         variables.putAll(world.setup.variables());
         Configuration configuration = Configuration.from(variables);
         process = new SimulatedProcess(world.loop, host, () -> clockAheadMillis);
@@ -95,7 +99,7 @@ public final class SimulatedMember {
 
     /** Connects instances of the function to this member, if it is deployed. */
     void startFunction() {
-        if (world.receiver.isFunctionDeployed && ports() != null) {
+        if (world.receiver.functionSecret != null && ports() != null) {
             world.receiver.startInstances(process, ports().endpoints().functions());
         }
     }
@@ -167,6 +171,11 @@ public final class SimulatedMember {
     /** Returns the member's status; without fields if it does not respond. Blocks. */
     public JsonNode status() {
         return admin("GET", "/v1/status", "").body();
+    }
+
+    /** The admin routes that exist for tenants. */
+    public List<String> accountRoutes() {
+        return ports().endpoints().admin().routes().accountPatterns();
     }
 
     public boolean isReady() {

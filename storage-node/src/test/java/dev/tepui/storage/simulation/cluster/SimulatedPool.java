@@ -1,17 +1,21 @@
 package dev.tepui.storage.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.tepui.admin.TenantEntry;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.catalogue.UpgradeGate;
 import dev.tepui.storage.simulation.consensus.SimulatedGroups;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -28,6 +32,7 @@ public final class SimulatedPool {
     private final SimulatedGroups groups;
     private final PoolIntegrity integrity;
     private final List<SimulatedMember> members = new ArrayList<>();
+    private final Set<SimulatedAccount> accounts = EnumSet.of(SimulatedAccount.OWNER);
     /** The members of each zone, by cell. */
     private SortedMap<String, List<SimulatedMember>> zones = new TreeMap<>();
 
@@ -309,7 +314,34 @@ public final class SimulatedPool {
     }
 
     public Client client() {
-        return new Client(world, this);
+        return client(SimulatedAccount.OWNER);
+    }
+
+    public Client client(SimulatedAccount account) {
+        return new Client(world, this, account);
+    }
+
+    /** Adds or changes a tenant, and waits until all members know of it. */
+    public void register(TenantEntry tenant) {
+        change("PUT", "/v1/accounts", new ObjectMapper().valueToTree(tenant).toString())
+                .expecting();
+        for (SimulatedMember member : List.copyOf(members)) {
+            world.await(
+                    "the accounts on " + member.host(),
+                    () -> !members.contains(member)
+                            || member.admin("GET", "/v1/accounts", "").isSuccess());
+        }
+    }
+
+    /** Returns a client of a new tenant. */
+    public Client admit(SimulatedAccount account) {
+        register(account.entry());
+        accounts.add(account);
+        return client(account);
+    }
+
+    public Set<SimulatedAccount> accounts() {
+        return accounts;
     }
 
     /** Returns a new number, because a later member can have the host of an earlier one. */

@@ -18,19 +18,26 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The destinations of all stream sinks. A sink's URL is {@code http://NAME/}, and that of its dead letters is
- * {@code http://NAME/letters}. The function belongs to the sink {@link #FUNCTION}, whose Secret has the same name.
+ * {@code http://NAME/letters}. The host may end with {@code .sinks}. The function belongs to the sink
+ * {@link #FUNCTION}, whose Secret has the same name.
  */
 public final class SinkReceiver {
     public static final String FUNCTION = "function";
 
+    private static final String AWS_KEY = "'AWS_ACCESS_KEY_ID': 'id', 'AWS_SECRET_ACCESS_KEY': 'secret'";
     private static final int INSTANCES = 2;
     private static final int INVOCATION_MAX_MICROS = 20_000;
 
     final Path credentials;
-    boolean isFunctionDeployed;
+
+    /** The stored name of the function's Secret; null until it is deployed. */
+    String functionSecret;
+
     private final SimulatedProcess process;
     private final Map<String, SinkHandler> handlers = new HashMap<>();
     private double failingShare;
@@ -38,9 +45,12 @@ public final class SinkReceiver {
     SinkReceiver(EventLoop loop, Path credentials) {
         this.credentials = credentials;
         process = new SimulatedProcess(loop, "receiver", () -> 0);
+        String secrets = Stream.of("", SimulatedAccount.RED.id + "~")
+                .map(prefix ->
+                        "'%s%s': {'token': '%s'}, '%1$saws': {%s}".formatted(prefix, FUNCTION, "t".repeat(32), AWS_KEY))
+                .collect(Collectors.joining(", "));
         try {
-            Files.writeString(
-                    credentials, "{\"secrets\": {\"%s\": {\"token\": \"%s\"}}}".formatted(FUNCTION, "t".repeat(32)));
+            Files.writeString(credentials, ("{'secrets': {" + secrets + "}}").replace('\'', '"'));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -65,7 +75,7 @@ public final class SinkReceiver {
 
     private Poster.Response receive(Post post) {
         URI url = URI.create(post.url());
-        SinkHandler handler = handler(url.getHost());
+        SinkHandler handler = handler(url.getHost().replace(".sinks", ""));
         if (handler.isDown || process.loop().chance(failingShare)) {
             return new Poster.Response(503, null);
         }
@@ -84,7 +94,7 @@ public final class SinkReceiver {
         for (int instance = 0; instance < INSTANCES; instance++) {
             new FunctionRuntime(
                             functions,
-                            FUNCTION,
+                            functionSecret,
                             task -> member.execute(task, member.random().nextInt(INVOCATION_MAX_MICROS)),
                             this::invoke)
                     .start();

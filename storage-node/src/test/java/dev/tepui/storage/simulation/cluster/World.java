@@ -1,5 +1,6 @@
 package dev.tepui.storage.simulation.cluster;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Links;
 import dev.tepui.storage.simulation.kernel.Situation;
@@ -50,6 +51,7 @@ public final class World {
     public static Optional<Throwable> run(EventLoop loop, Path parent, Setup setup, Consumer<World> test)
             throws IOException {
         World world = new World(loop, Files.createTempDirectory(parent, "simulation"), setup);
+        Files.writeString(world.accessFile(), SimulatedAccount.accessFile());
         try {
             return loop.run(() -> {
                 world.regions.forEach(region -> world.pools.add(new SimulatedPool(world, region)));
@@ -59,6 +61,10 @@ public final class World {
         } finally {
             world.close();
         }
+    }
+
+    Path accessFile() {
+        return directory.resolve("access.json");
     }
 
     /** Returns the members of all pools, whether they run or not. */
@@ -109,8 +115,8 @@ public final class World {
     }
 
     /** Starts instances of the function on all members, also on those that start later. */
-    public void startFunction() {
-        receiver.isFunctionDeployed = true;
+    public void startFunction(SimulatedAccount account) {
+        receiver.functionSecret = new Account(account.id).qualify(SinkReceiver.FUNCTION);
         members().forEach(SimulatedMember::startFunction);
     }
 

@@ -52,8 +52,11 @@ final class FinalChecks {
     }
 
     void deleteEverything() {
-        Client client = pool.client();
-        Tables tables = new Tables(world, pool);
+        pool.accounts().forEach(account -> deleteEverything(pool.client(account)));
+    }
+
+    private void deleteEverything(Client client) {
+        Tables tables = new Tables(world, client);
         for (JsonNode table :
                 client.persistently("ListTables", "{}").expecting().body().get("TableNames")) {
             tables.delete(table.asText());

@@ -62,7 +62,8 @@ record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault
                 1,
                 groups,
                 features.contains(Feature.UPGRADE) ? released : PoolVersion.NEWEST,
-                seed % 2 == 0 ? Map.of() : Map.of("TEPUI_ARCHIVE_SECONDS", "1"));
+                seed % 2 == 0 ? Map.of() : Map.of("TEPUI_ARCHIVE_SECONDS", "1"),
+                features.contains(Feature.ACCOUNTS));
     }
 
     /** Returns the names of the features and faults. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.simulation.cluster.Setup;
+import dev.tepui.storage.simulation.cluster.SimulatedAccount;
 import dev.tepui.storage.simulation.cluster.SinkHandler;
 import dev.tepui.storage.simulation.cluster.SinkReceiver;
 import java.nio.file.Path;
@@ -217,12 +218,12 @@ class FunctionBatchesTest {
     }
 
     private void start(String members) {
-        table.world.startFunction();
+        table.world.startFunction(SimulatedAccount.OWNER);
         table.declare(SINK + members);
     }
 
     private void connectAndWait() {
-        table.world.startFunction();
+        table.world.startFunction(SimulatedAccount.OWNER);
         table.world.await("an invocation", () -> !batches().isEmpty());
     }
 

@@ -148,8 +148,10 @@ class RestoreInPlaceTest {
     }
 
     private List<String> streamKeys(JsonNode state) {
-        StreamReader reader =
-                new StreamReader(world, state.get("latestStreamArn").asText());
+        StreamReader reader = new StreamReader(
+                world,
+                world.pools().getFirst().client(),
+                state.get("latestStreamArn").asText());
         return keys(reader.readToEnd().stream());
     }
 

@@ -21,10 +21,8 @@ final class Exports implements Workload {
         return scenario.client
                 .persistently(
                         "ExportTableToPointInTime",
-                        "{'TableArn': 'arn:aws:dynamodb:%s:000000000000:table/%s', "
-                                + "'S3Bucket': 'files', 'ClientToken': '%s'%s}",
-                        scenario.pool.region(),
-                        table,
+                        "{'TableArn': '%s', 'S3Bucket': 'files', 'ClientToken': '%s'%s}",
+                        scenario.client.account().tableArn(table),
                         scenario.newId("export"),
                         members)
                 .expecting(

@@ -30,7 +30,8 @@ public enum Feature {
     AUTOSCALING(Autoscaling::new),
     OVERLOAD(Overload::new),
     UPGRADE(Upgrade::new),
-    MEMBER_CHANGES(MemberChanges::new);
+    MEMBER_CHANGES(MemberChanges::new),
+    ACCOUNTS(Neighbours::new);
 
     private final Function<Scenario, Workload> workload;
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
 import java.util.Set;
 import java.util.SortedSet;
@@ -11,19 +12,27 @@ import java.util.stream.IntStream;
 /** Adds items with unique keys to a table that has no other writer, and knows which of them it must have. */
 final class Ledger {
     private final Scenario scenario;
+    private final Client client;
+    private final Tables tables;
     private final String table;
     private final SortedSet<String> acknowledged = new TreeSet<>();
     private final SortedSet<String> unknown = new TreeSet<>();
 
     Ledger(Scenario scenario, String table) {
+        this(scenario, scenario.client, table);
+    }
+
+    Ledger(Scenario scenario, Client client, String table) {
         this.scenario = scenario;
+        this.client = client;
+        tables = new Tables(scenario.world, client);
         this.table = table;
     }
 
     /** {@code attributes} are further members of the item. */
     void add(String attributes) {
         String key = scenario.newId("entry-");
-        Response response = scenario.client.once(
+        Response response = client.once(
                 "PutItem",
                 "{'TableName': '%s', 'Item': {'pk': {'S': '%s'}, 'g': %s%s}}",
                 table,
@@ -52,9 +61,9 @@ final class Ledger {
     }
 
     void check() {
-        Set<String> found = new TreeSet<>(scenario.tables.scan(table).keySet());
+        Set<String> found = new TreeSet<>(tables.scan(table).keySet());
         found.removeAll(unknown);
         assertThat(found).as("the items of " + table).isEqualTo(acknowledged);
-        scenario.tables.checkIndexes(table);
+        tables.checkIndexes(table);
     }
 }

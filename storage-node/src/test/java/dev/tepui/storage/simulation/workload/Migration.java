@@ -124,14 +124,13 @@ final class Migration implements Workload {
     private void declare(String primary) {
         String declaration = """
                 {'resource': 'migrated', 'definition': {%s}, 'migration': {'reverseReplication': true, \
-                'source': {'tableName': 'source', 'region': 'us-west-2'}, 'primary': '%s'}}\
+                'source': {'tableName': 'source', 'region': 'us-west-2', 'credentialsSecretName': 'aws'}, \
+                'primary': '%s'}}\
                 """.formatted(new NewTable(TABLE).with(EXPIRY), primary);
-        scenario.pool
-                .change("PUT", "/v1/tables/" + TABLE, declaration.replace('\'', '"'))
-                .expecting();
+        scenario.client.change("PUT", "/v1/tables/" + TABLE, declaration).expecting();
     }
 
     private String phase() {
-        return scenario.pool.read("/v1/tables/" + TABLE).text("/migration/phase");
+        return scenario.client.read("/v1/tables/" + TABLE).text("/migration/phase");
     }
 }

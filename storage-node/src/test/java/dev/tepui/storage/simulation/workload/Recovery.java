@@ -7,18 +7,20 @@ import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
 import java.util.function.BooleanSupplier;
 
-/** Backs up and restores the tables of one pool. Every method blocks. */
+/** Backs up and restores the tables of one account. Every method blocks. */
 public final class Recovery {
     private final World world;
-    private final SimulatedPool pool;
     private final Client client;
     private final Tables tables;
 
     public Recovery(World world, SimulatedPool pool) {
+        this(world, pool.client());
+    }
+
+    public Recovery(World world, Client client) {
         this.world = world;
-        this.pool = pool;
-        client = pool.client();
-        tables = new Tables(world, pool);
+        this.client = client;
+        tables = new Tables(world, client);
     }
 
     /** Returns the ARN of a complete backup. */
@@ -57,11 +59,10 @@ public final class Recovery {
     public boolean restoreInPlace(String table, String source) {
         BooleanSupplier mayFail = world.watchCrashes();
         JsonNode id = tables.state(table).get("id");
-        String request =
-                "{'tableId': %s, 'restoreFrom': {%s}}".formatted(id, source).replace('\'', '"');
+        String request = "{'tableId': %s, 'restoreFrom': {%s}}".formatted(id, source);
         world.await(
                 "the switch of " + table,
-                () -> pool.change("PUT", "/v1/restores/" + table, request)
+                () -> client.change("PUT", "/v1/restores/" + table, request)
                                         .text("/message")
                                         .contains("crashed twice")
                                 && mayFail.getAsBoolean()

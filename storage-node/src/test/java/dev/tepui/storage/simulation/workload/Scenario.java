@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tepui.storage.simulation.cluster.Client;
+import dev.tepui.storage.simulation.cluster.SimulatedAccount;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.history.History;
@@ -56,9 +57,10 @@ public final class Scenario {
         this.millis = millis;
         loop = world.loop();
         pool = world.pools().getFirst();
-        client = pool.client();
-        tables = new Tables(world, pool);
-        recovery = new Recovery(world, pool);
+        boolean isTenant = has(Feature.ACCOUNTS) && !has(Feature.REGIONS) && !has(Feature.UPGRADE);
+        client = isTenant ? pool.admit(SimulatedAccount.RED) : pool.client();
+        tables = new Tables(world, client);
+        recovery = new Recovery(world, client);
     }
 
     /** Creates the tables. */

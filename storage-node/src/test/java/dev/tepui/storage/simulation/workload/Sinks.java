@@ -56,7 +56,7 @@ final class Sinks implements Workload {
     }
 
     private static String url(String name) {
-        return "'url': 'http://" + name + "/'";
+        return "'url': 'http://" + name + ".sinks/'";
     }
 
     private void add(String name, String start) {
@@ -71,7 +71,7 @@ final class Sinks implements Workload {
                 .formatted(loop.pick(List.of(1, 1, 4)), loop.pick(List.of(0, 0, 1)));
         if (loop.chance(0.4)) {
             handler.poison(record -> record.get("eventID").asText().hashCode() % 30 == 0);
-            members += ", 'deadLetterUrl': 'http://%s/letters', 'maximumRetryAttempts': 1".formatted(name);
+            members += ", 'deadLetterUrl': 'http://%s.sinks/letters', 'maximumRetryAttempts': 1".formatted(name);
         }
         if (isLambda && loop.chance(0.5)) {
             handler.reportFailures();
@@ -81,7 +81,7 @@ final class Sinks implements Workload {
             members += ", 'bisectBatchOnFunctionError': true";
         }
         if (isFunction) {
-            scenario.world.startFunction();
+            scenario.world.startFunction(scenario.client.account());
         }
         sinks.put(name, members + start);
     }

@@ -25,10 +25,10 @@ public final class StreamReader {
     private final Set<String> finished = new HashSet<>();
     private final List<JsonNode> records = new ArrayList<>();
 
-    public StreamReader(World world, String stream) {
+    public StreamReader(World world, Client client, String stream) {
         this.stream = stream;
         loop = world.loop();
-        client = world.pools().getFirst().client();
+        this.client = client;
     }
 
     /** Returns all records that it has ever read. */

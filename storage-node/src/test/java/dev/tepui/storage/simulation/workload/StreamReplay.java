@@ -24,7 +24,8 @@ final class StreamReplay implements Workload {
                     "the table to accept a change",
                     () -> scenario.client.once("UpdateTable", enabling),
                     Response::isSuccess);
-            reader = new StreamReader(scenario.world, enabled.text("/TableDescription/LatestStreamArn"));
+            reader = new StreamReader(
+                    scenario.world, scenario.client, enabled.text("/TableDescription/LatestStreamArn"));
         });
         scenario.world.await(
                 "the stream",

@@ -10,18 +10,20 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Creates, reads and deletes the tables of one pool. Every method blocks until it has succeeded. */
+/** Creates, reads and deletes the tables of one account. Every method blocks until it has succeeded. */
 public final class Tables {
     private static final int PAGE_ITEMS = 40;
 
     private final World world;
-    private final SimulatedPool pool;
     private final Client client;
 
     public Tables(World world, SimulatedPool pool) {
+        this(world, pool.client());
+    }
+
+    public Tables(World world, Client client) {
         this.world = world;
-        this.pool = pool;
-        client = pool.client();
+        this.client = client;
     }
 
     /** Sends a request whose repetition fails with one of these errors. */
@@ -58,13 +60,13 @@ public final class Tables {
         boolean isCurrent = !description.isMissingNode()
                 && description
                         .get("TableId")
-                        .equals(pool.read("/v1/tables/" + table).body().get("id"));
+                        .equals(client.read("/v1/tables/" + table).body().get("id"));
         return isCurrent ? description : MissingNode.getInstance();
     }
 
     /** Returns what the operator sees of a table. */
     public JsonNode state(String table) {
-        return pool.read("/v1/tables/" + table).expecting().body();
+        return client.read("/v1/tables/" + table).expecting().body();
     }
 
     /** Declares a table's current definition with these sinks, as soon as the pool accepts a change. */
@@ -73,7 +75,7 @@ public final class Tables {
             JsonNode state = state(table);
             String declaration = "{'resource': 'table', 'takes': %s, 'definition': %s, 'streamSinks': %s}"
                     .formatted(state.get("id"), state.get("definition"), sinks);
-            return pool.change("PUT", "/v1/tables/" + table, declaration.replace('\'', '"'))
+            return client.change("PUT", "/v1/tables/" + table, declaration)
                     .expecting("ResourceInUse")
                     .isSuccess();
         });

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -82,7 +83,7 @@ final class SessionCredentials implements Sessions {
                 .toByteArray();
         byte[] session = new BinaryWriter(256)
                 .putString(id)
-                .putString(who.namespace())
+                .putString(who.account().qualify(who.namespace()))
                 .putString(who.name())
                 .putString(who.session())
                 .putLong(expiresMillis)
@@ -162,7 +163,10 @@ final class SessionCredentials implements Sessions {
         String session = in.getString();
         long expires = in.getLong();
         return new Session(
-                secret, new Principal.ServiceAccount(namespace, name, session, id, in.getOptionalString()), expires);
+                secret,
+                new Principal.ServiceAccount(
+                        Account.of(namespace), Account.localName(namespace), name, session, id, in.getOptionalString()),
+                expires);
     }
 
     /** Null if decryption fails because the data was encrypted with another key or has been modified. */

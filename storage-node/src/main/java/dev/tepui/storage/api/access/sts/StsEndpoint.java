@@ -7,6 +7,7 @@ import dev.tepui.storage.api.access.Sessions;
 import dev.tepui.storage.api.access.sts.StsException.Code;
 import dev.tepui.storage.api.access.sts.TokenService.Login;
 import dev.tepui.storage.model.identity.AccessSettings;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.provisioning.TokenReviews;
@@ -33,16 +34,18 @@ public final class StsEndpoint implements CredentialEndpoint {
      * @param settings specifies the trusted issuers; may change
      * @param epochMillis the pool's clock
      * @param poolVersion determines which session policies all members can evaluate
+     * @param accounts returns the account of a namespace
      */
     public StsEndpoint(
             Supplier<AccessSettings> settings,
             TokenReviews reviews,
             LongSupplier epochMillis,
-            PoolVersion poolVersion) {
+            PoolVersion poolVersion,
+            Function<String, Account> accounts) {
         this.revocations = new TokenRevocations(reviews, epochMillis);
         this.credentials = new SessionCredentials(settings);
         this.service = new TokenService(
-                new IdentityTokenVerifier(settings, epochMillis), credentials, epochMillis, poolVersion);
+                new IdentityTokenVerifier(settings, epochMillis), credentials, epochMillis, poolVersion, accounts);
     }
 
     /** Resolves the sessions issued by this member and by all others. */

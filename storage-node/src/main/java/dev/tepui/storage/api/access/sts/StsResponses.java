@@ -46,7 +46,7 @@ final class StsResponses {
         return result("GetCallerIdentity", requestId, xml -> {
             xml.text("Arn", principal.arn());
             xml.text("UserId", userId(principal));
-            xml.text("Account", Principal.ACCOUNT);
+            xml.text("Account", principal.account().id());
         });
     }
 
@@ -83,7 +83,7 @@ final class StsResponses {
     private static String userId(Principal principal) {
         return principal instanceof Principal.ServiceAccount account
                 ? account.namespace() + "." + account.name() + ":" + account.session()
-                : Principal.ACCOUNT;
+                : principal.account().id();
     }
 
     private static String result(String action, String requestId, Consumer<StsResponses> members) {

@@ -3,21 +3,23 @@ package dev.tepui.storage.api.access.sts;
 import dev.tepui.storage.api.access.sts.IdentityTokenVerifier.Bearer;
 import dev.tepui.storage.api.access.sts.SessionCredentials.Credentials;
 import dev.tepui.storage.api.access.sts.StsException.Code;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.PolicyException;
 import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
  * Implements AssumeRoleWithWebIdentity: issues temporary credentials for ServiceAccount tokens. Each ServiceAccount has
- * exactly one role, which represents the ServiceAccount itself. Thread-safe.
+ * one role in the owner's account, and one in that of its namespace if that is a tenant. Thread-safe.
  */
 final class TokenService {
     /** A role ARN that any manifest can use, regardless of its pods' ServiceAccount. */
-    static final String ANY_ROLE = "arn:aws:iam::" + Principal.ACCOUNT + ":role/serviceaccount";
+    static final String ANY_ROLE = "arn:aws:iam::" + Account.OWNER.id() + ":role/serviceaccount";
 
     private static final Pattern SESSION_NAME = Pattern.compile("[\\w+=,.@-]{2,64}");
     private static final long DURATION_MIN_SECONDS = 900;
@@ -47,12 +49,15 @@ final class TokenService {
     private final SessionCredentials credentials;
     private final LongSupplier epochMillis;
     private final PoolVersion poolVersion;
+    private final Function<String, Account> accounts;
 
     TokenService(
             IdentityTokenVerifier tokens,
             SessionCredentials credentials,
             LongSupplier epochMillis,
-            PoolVersion poolVersion) {
+            PoolVersion poolVersion,
+            Function<String, Account> accounts) {
+        this.accounts = accounts;
         this.poolVersion = poolVersion;
         this.tokens = tokens;
         this.credentials = credentials;
@@ -74,8 +79,10 @@ final class TokenService {
         String policy = policy(form);
         String token = form.required("WebIdentityToken");
         Bearer bearer = bearer(token);
-        Principal.ServiceAccount who =
+        Principal.ServiceAccount inOwner =
                 new Principal.ServiceAccount(bearer.namespace(), bearer.serviceAccount(), session, null, policy);
+        Principal.ServiceAccount who =
+                role.equals(inOwner.roleArn()) ? inOwner : inOwner.in(accounts.apply(bearer.namespace()));
         if (!role.equals(who.roleArn()) && !role.equals(ANY_ROLE)) {
             throw new StsException(
                     Code.ACCESS_DENIED,
@@ -89,7 +96,8 @@ final class TokenService {
     Login login(String token) {
         Bearer bearer = bearer(token);
         return begin(
-                new Principal.ServiceAccount(bearer.namespace(), bearer.serviceAccount(), CONTAINER, null, null),
+                new Principal.ServiceAccount(bearer.namespace(), bearer.serviceAccount(), CONTAINER, null, null)
+                        .in(accounts.apply(bearer.namespace())),
                 bearer,
                 SESSION_MAX_SECONDS);
     }

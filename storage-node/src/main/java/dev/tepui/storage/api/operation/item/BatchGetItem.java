@@ -21,7 +21,6 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -87,8 +86,7 @@ public final class BatchGetItem implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         List<RequestedKey> wanted = wanted((Map<?, ?>) call.request().get("RequestItems"));
-        List<String> names =
-                wanted.stream().map(part -> TableName.resolve(part.name())).toList();
+        List<String> names = wanted.stream().map(part -> part.name()).toList();
         Capacity capacity = Capacity.of(call.request());
         return tables.withTables(call, names, found -> {
             List<TableRead> reads = new ArrayList<>();

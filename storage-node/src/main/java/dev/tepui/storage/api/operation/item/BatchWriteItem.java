@@ -18,7 +18,6 @@ import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -99,8 +98,7 @@ public final class BatchWriteItem implements Operation {
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
         List<RequestedWrite> wanted = wanted((Map<?, ?>) request.get("RequestItems"));
-        List<String> names =
-                wanted.stream().map(part -> TableName.resolve(part.name())).toList();
+        List<String> names = wanted.stream().map(part -> part.name()).toList();
         Capacity capacity = Capacity.of(request);
         boolean metrics = "SIZE".equals(request.string("ReturnItemCollectionMetrics"));
         return tables.withTables(call, names, found -> {

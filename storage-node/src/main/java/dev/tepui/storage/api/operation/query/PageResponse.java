@@ -103,7 +103,7 @@ public record PageResponse(Call call, PageRequest request, IndexAccess index, Pa
 
     /** Writes the page's consumed capacity, if it was requested. */
     public void writeCapacity(JsonOutput out) {
-        request.capacity().write(out, index.table().definition().name(), capacityUnits());
+        request.capacity().write(out, index.table().localName(), capacityUnits());
     }
 
     private CapacityUnits capacityUnits() {

@@ -194,7 +194,7 @@ public final class BatchExecuteStatement implements Operation {
 
     private static Response written(StatementWriter.Outcome outcome) {
         return new Response(
-                outcome.table().definition().name(),
+                outcome.table().localName(),
                 outcome.returnValues().attributes(outcome.written()),
                 outcome.units(),
                 null);
@@ -207,7 +207,7 @@ public final class BatchExecuteStatement implements Operation {
             ReadOptions options = wanted.options();
             return GetItem.read(call, groups, table, wanted.key(), options)
                     .thenApply(item -> new Response(
-                            table.definition().name(),
+                            table.localName(),
                             item == null ? null : out -> options.write(out, item),
                             CapacityUnits.ofTable(options.units(item)),
                             null));

@@ -58,7 +58,7 @@ public final class ExecuteStatement implements Operation {
         }
         out.endArray();
         if (capacity != Capacity.NONE) {
-            capacity.write(out, outcome.table().definition().name(), outcome.units());
+            capacity.write(out, outcome.table().localName(), outcome.units());
         }
         out.endObject();
     }

@@ -36,7 +36,10 @@ public final class CreateTable implements Operation {
             throw ApiError.validation(problem);
         }
         return provisioning
-                .create(definition, call.body(), call.attempt("create"))
+                .create(
+                        definition.withName(call.account().qualify(definition.name())),
+                        call.body(),
+                        call.attempt("create"))
                 .thenApply(table -> {
                     call.table(table.name());
                     description.encryption().record(table, call.request(), "SSESpecification");

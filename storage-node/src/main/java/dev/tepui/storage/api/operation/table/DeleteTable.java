@@ -7,7 +7,6 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.concurrent.CompletionStage;
 
 /** DeleteTable: starts deleting a table, through the operator where there is one. */
@@ -27,7 +26,7 @@ public final class DeleteTable implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         return tables.findForChange(call, name).thenCompose(table -> {
             check(table, name);
             return replicas.checkNotNeeded(table)

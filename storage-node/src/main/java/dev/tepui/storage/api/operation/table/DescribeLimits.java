@@ -2,6 +2,7 @@ package dev.tepui.storage.api.operation.table;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -28,7 +29,13 @@ public final class DescribeLimits implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        Quotas now = quotas.get();
+        Quotas pool = quotas.get();
+        Tenant.Limits own = call.scope().tenants().limitsOf(call.account());
+        Quotas now = new Quotas(
+                pool.tableReads(),
+                pool.tableWrites(),
+                own.reads() > 0 ? own.reads() : pool.poolReads(),
+                own.writes() > 0 ? own.writes() : pool.poolWrites());
         return CompletableFuture.completedFuture(out -> {
             out.beginObject();
             for (Units units : Units.values()) {

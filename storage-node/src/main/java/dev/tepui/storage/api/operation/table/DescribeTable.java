@@ -7,7 +7,6 @@ import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.concurrent.CompletionStage;
 
 /** DescribeTable: a table's definition, status and statistics. */
@@ -24,7 +23,7 @@ public final class DescribeTable implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         return tables.find(call, name).thenCompose(table -> {
             if (table == null) {
                 throw ApiError.tableNotFound(name);

@@ -4,7 +4,6 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.json.TimeToLiveJson;
 import java.util.concurrent.CompletionStage;
 
@@ -18,7 +17,7 @@ public final class DescribeTimeToLive implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         return tables.findLatest(call, name).thenApply(table -> {
             if (table == null) {
                 throw ApiError.tableNotFound(name);

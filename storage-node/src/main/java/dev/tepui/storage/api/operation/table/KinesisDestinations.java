@@ -4,7 +4,6 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -56,12 +55,12 @@ public final class KinesisDestinations {
     }
 
     private CompletionStage<String> existingTable(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         return tables.findLatest(call, name).thenApply(table -> {
             if (table == null) {
                 throw ApiError.tableNotFound(name);
             }
-            return name;
+            return table.localName();
         });
     }
 }

@@ -5,9 +5,7 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.wire.shape.Structure;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -27,19 +25,13 @@ public final class ListTables implements Operation {
         Structure request = call.request();
         String start = request.string("ExclusiveStartTableName");
         long limit = request.has("Limit") ? request.number("Limit") : PAGE_MAX;
-        SortedMap<String, Table> all = tables.current().tables();
-        // The smallest string after the exclusive start name.
-        SortedMap<String, Table> rest = start == null ? all : all.tailMap(start + "\0");
-        List<String> names = new ArrayList<>();
-        boolean more = false;
-        for (String name : rest.keySet()) {
-            if (names.size() == limit) {
-                more = true;
-                break;
-            }
-            names.add(name);
-        }
-        String last = more ? names.get(names.size() - 1) : null;
+        List<String> rest = tables.current().tablesOf(call.account()).stream()
+                .map(Table::localName)
+                .filter(name -> start == null || name.compareTo(start) > 0)
+                .limit(limit + 1)
+                .toList();
+        List<String> names = rest.subList(0, (int) Math.min(limit, rest.size()));
+        String last = names.size() < rest.size() ? names.getLast() : null;
         return CompletableFuture.completedFuture(out -> {
             out.beginObject().name("TableNames").beginArray();
             names.forEach(out::string);

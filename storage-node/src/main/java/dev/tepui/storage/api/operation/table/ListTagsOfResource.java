@@ -5,7 +5,6 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.TableDefinition.Tag;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.json.TagsJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -24,7 +23,7 @@ public final class ListTagsOfResource implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         String arn = call.request().string("ResourceArn");
-        String name = TableName.ofResource(arn);
+        String name = call.scope().taggedTable(arn);
         String after = lastKey(call.request().string("NextToken"));
         return tables.findLatest(call, name).thenApply(table -> {
             if (table == null) {

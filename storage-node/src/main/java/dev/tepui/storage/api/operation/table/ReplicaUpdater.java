@@ -5,6 +5,7 @@ import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
@@ -79,6 +80,9 @@ public final class ReplicaUpdater {
 
     /** Applies a replica update to an active table, and completes with the updated table. */
     CompletionStage<Table> update(Table table, ReplicaUpdate update, Attempt attemptOrNull) {
+        if (table.account().isTenant()) {
+            throw ApiError.validation(Tenant.NO_GLOBAL_TABLES);
+        }
         UpgradeCheck.require(PoolFeature.GLOBAL_TABLES, parts.tables().current().poolVersion());
         if (update.action() == Action.PROTECT) {
             return protect(

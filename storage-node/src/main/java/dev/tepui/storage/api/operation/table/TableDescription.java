@@ -23,7 +23,6 @@ import dev.tepui.storage.wire.json.LocalIndexesJson;
 import dev.tepui.storage.wire.json.StreamJson;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.json.VectorIndexesJson;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,12 +85,7 @@ public final class TableDescription {
         if (table.status() != Table.Status.ACTIVE) {
             return all;
         }
-        List<Integer> numbers = new ArrayList<>();
-        for (int i = 0; i < Table.numbersTaken(table.definition()); i++) {
-            numbers.add(table.number() + i);
-        }
-        table.consumers().indexes().all().forEach(index -> numbers.add(index.number()));
-        for (int number : numbers) {
+        for (int number : table.numbers().toArray()) {
             all = all.thenCombine(size(groups, number), (statistics, size) -> statistics.with(number, size));
         }
         return all;
@@ -120,7 +114,7 @@ public final class TableDescription {
         TableDefinition definition = table.definition();
         out.beginObject();
         TableDefinitionJson.describeAttributes(out, definition);
-        out.member("TableName", table.name());
+        out.member("TableName", table.localName());
         TableDefinitionJson.writeKeySchema(out, definition);
         out.member("TableStatus", status);
         out.name("CreationDateTime").epochSeconds(table.createdAtMillis());
@@ -134,7 +128,7 @@ public final class TableDescription {
 
     /** Writes the description that DeleteTable returns. As in DynamoDB, it has no schema, indexes or creation time. */
     void writeDeleted(JsonOutput out, Table table) {
-        out.beginObject().member("TableName", table.name()).member("TableStatus", "DELETING");
+        out.beginObject().member("TableName", table.localName()).member("TableStatus", "DELETING");
         writeSummary(out, table, Size.NONE);
         writeSettings(out, table, null);
         out.endObject();

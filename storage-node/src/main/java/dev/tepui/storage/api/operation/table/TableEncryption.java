@@ -1,6 +1,6 @@
 package dev.tepui.storage.api.operation.table;
 
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
@@ -77,7 +77,7 @@ public record TableEncryption(String region, boolean isOn, Simulation simulation
 
     /** The ARN under which clients see the key of a region's pool. */
     public static String keyArn(String region) {
-        return "arn:aws:kms:" + region + ":" + Principal.ACCOUNT + ":" + ALIAS;
+        return "arn:aws:kms:" + region + ":" + Account.OWNER.id() + ":" + ALIAS;
     }
 
     private String describedKey(Table table) {
@@ -85,7 +85,8 @@ public record TableEncryption(String region, boolean isOn, Simulation simulation
         if (key == null || key.startsWith("arn:")) {
             return isOn ? arn() : key;
         }
-        return "arn:aws:kms:" + region + ":" + Principal.ACCOUNT + ":" + (key.startsWith("alias/") ? "" : "key/") + key;
+        return "arn:aws:kms:" + region + ":" + Account.OWNER.id() + ":" + (key.startsWith("alias/") ? "" : "key/")
+                + key;
     }
 
     /** Writes the member SSEDescription, if the table counts as encrypted. */

@@ -7,7 +7,6 @@ import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition.Tag;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.json.TagsJson;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -25,7 +24,7 @@ public final class TagResource implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         String arn = call.request().string("ResourceArn");
-        String name = TableName.ofResource(arn);
+        String name = call.scope().taggedTable(arn);
         List<Tag> tags = TagsJson.readNew(call.request());
         if (tags.isEmpty()) {
             throw ApiError.validation("Atleast one Tag needs to be provided as Input.");

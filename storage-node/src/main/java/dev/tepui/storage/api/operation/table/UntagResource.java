@@ -6,7 +6,6 @@ import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -23,7 +22,7 @@ public final class UntagResource implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         String arn = call.request().string("ResourceArn");
-        String name = TableName.ofResource(arn);
+        String name = call.scope().taggedTable(arn);
         List<String> keys = call.request().stringList("TagKeys");
         if (keys.isEmpty()) {
             throw ApiError.validation("Atleast one Tag Key needs to be provided as Input.");

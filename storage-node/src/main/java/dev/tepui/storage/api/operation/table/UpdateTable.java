@@ -13,7 +13,6 @@ import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.ReplicaUpdate;
 import dev.tepui.storage.wire.json.TableChangeJson;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.concurrent.CompletionStage;
 
 /** UpdateTable: changes the settings of a table, through the operator where there is one. */
@@ -39,7 +38,7 @@ public final class UpdateTable implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         description.encryption().check(call.request(), "SSESpecification");
         ReplicaUpdate update = ReplicaUpdate.read(call.request());
         TableChange wanted = update == null ? TableChangeJson.read(call.request()) : null;

@@ -8,7 +8,6 @@ import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.json.TimeToLiveJson;
 import java.util.concurrent.CompletionStage;
 
@@ -30,7 +29,7 @@ public final class UpdateTimeToLive implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        String name = TableName.of(call.request());
+        String name = call.tableName();
         TimeToLiveSpecification wanted = TimeToLiveJson.read(call.request());
         return tables.await(
                         name, table -> table.timeToLive().status() != TimeToLive.Status.ENABLING, ENABLING_WAIT_MILLIS)

@@ -21,7 +21,6 @@ import dev.tepui.storage.pool.transaction.Transactions;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ApiError.CancellationReason;
 import dev.tepui.storage.wire.json.JsonOutput;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,8 +94,7 @@ public record TransactReader(TableLookup tables, Groups groups, Transactions tra
     /** Completes with the items, or fails if they keep changing. */
     public CompletionStage<Found> read(Call call, List<? extends RequestedItem> wanted) {
         List<String> names = TransactWriter.names(wanted.stream().map(RequestedItem::table));
-        List<String> resolved = names.stream().map(TableName::resolve).toList();
-        return tables.withTables(call, resolved, found -> {
+        return tables.withTables(call, names, found -> {
             List<TableAccess> tablesOf = wanted.stream()
                     .map(one -> found.get(names.indexOf(one.table())))
                     .toList();

@@ -26,7 +26,6 @@ import dev.tepui.storage.pool.transaction.WriteOutcome;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ApiError.CancellationReason;
 import dev.tepui.storage.wire.json.JsonOutput;
-import dev.tepui.storage.wire.json.TableName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -76,8 +75,7 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
     public CompletionStage<Written> write(
             Call call, List<? extends TransactAction> actions, RequestedTransaction wanted) {
         List<String> names = names(actions.stream().map(TransactAction::table));
-        List<String> resolved = names.stream().map(TableName::resolve).toList();
-        return tables.withTables(call, resolved, found -> {
+        return tables.withTables(call, names, found -> {
             List<ResolvedAction> placed = placed(actions, names, found);
             ResolvedAction first = placed.getFirst();
             return call.execute(
@@ -96,7 +94,8 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
         WriteAdmission admission = new WriteAdmission(call, groups, 2);
         return admission
                 .beginAll(tablesOf, commands)
-                .thenCompose(begun -> transactions.write(commands, wanted.token(), wanted.digest(), call.timeline()))
+                .thenCompose(begun -> transactions.write(
+                        commands, call.account().qualify(wanted.token()), wanted.digest(), call.timeline()))
                 .thenCompose(outcome -> switch (outcome) {
                     case WriteOutcome.Committed(var writes) -> {
                         for (int i = 0; i < writes.size(); i++) {

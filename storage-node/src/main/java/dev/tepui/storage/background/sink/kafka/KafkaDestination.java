@@ -99,7 +99,7 @@ final class KafkaDestination implements Destination {
 
     /** Users grant access by its prefix, and members of different releases must fence each other. Never change it. */
     private String transactionalId(int group) {
-        return "tepui." + table.name() + "." + sink.name() + "." + table.id() + "." + group;
+        return "tepui." + table.localName() + "." + sink.name() + "." + table.id() + "." + group;
     }
 
     @Override

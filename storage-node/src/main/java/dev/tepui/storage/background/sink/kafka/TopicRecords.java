@@ -25,7 +25,7 @@ final class TopicRecords {
     private final StreamRecordJson streamRecords;
 
     TopicRecords(Table table, Kafka target, ViewType viewType, String region) {
-        this.table = table.name();
+        this.table = table.localName();
         this.target = target;
         this.viewType = viewType;
         this.region = region;

@@ -4,7 +4,7 @@ import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.background.sink.destination.Destination;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
-import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.SinkTarget;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
@@ -23,7 +23,7 @@ public record FunctionDestinations(FunctionDispatcher dispatcher, FunctionTokens
         implements Destination.Factory {
     /** Returns the ARN that a handler finds in its context. */
     static String arn(String region, String functionName) {
-        return "arn:aws:lambda:" + region + ":" + Principal.ACCOUNT + ":function:" + functionName;
+        return "arn:aws:lambda:" + region + ":" + Account.OWNER.id() + ":function:" + functionName;
     }
 
     @Override
@@ -40,7 +40,7 @@ public record FunctionDestinations(FunctionDispatcher dispatcher, FunctionTokens
 
         FunctionDestination(Table table, StreamSink sink) {
             this.sink = sink;
-            tableName = table.name();
+            tableName = table.localName();
             records = new LambdaRecords(table, sink.selection().viewType(), region);
             functionArn = arn(region, ((SinkTarget.Function) sink.endpoint().target()).name());
         }

@@ -11,6 +11,8 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.Takeover;
+import dev.tepui.storage.model.catalogue.Tenant;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.encoding.AttributeListCodec;
 import dev.tepui.storage.model.encoding.BackupCodec;
 import dev.tepui.storage.model.encoding.BinaryReader;
@@ -22,6 +24,8 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.encoding.StoreLayout.Entries;
 import dev.tepui.storage.model.encoding.TableCodec;
 import dev.tepui.storage.model.encoding.TakeoverCodec;
+import dev.tepui.storage.model.encoding.TenantCodec;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -99,8 +103,10 @@ public record CatalogueRecords(int group) {
                 after(before.backups(), Entries.BACKUPS, changes, BackupCodec::getBackup),
                 after(before.jobs(), Entries.JOBS, changes, BackupCodec::getJob),
                 after(before.scaling(), Entries.TARGETS, changes, ScalingCodec::get),
-                sweeps(view::get),
-                quotas(view::get),
+                new Catalogue.Settings(
+                        sweeps(view::get),
+                        quotas(view::get),
+                        new Tenants(after(before.tenants().byAccount(), Entries.TENANTS, changes, TenantCodec::get))),
                 new AttributeListRegistry(
                         after(
                                 before.attributeLists().byNumber(),
@@ -247,6 +253,18 @@ public record CatalogueRecords(int group) {
         BinaryWriter out = new BinaryWriter(8).putByte(VERSION);
         TableCodec.putSweeps(out, sweeps);
         writes.put(Family.CATALOGUE, StoreLayout.sweeps(group), out.toByteArray());
+    }
+
+    /** Returns the tenant with the given account, or null. */
+    Tenant tenant(PointView view, Account account) {
+        return get(Entries.TENANTS, account.id(), view, TenantCodec::get);
+    }
+
+    void save(WriteBatch writes, Tenant tenant) {
+        writes.put(
+                Family.CATALOGUE,
+                Entries.TENANTS.key(group, tenant.account().id()),
+                TenantCodec.put(new BinaryWriter(128), tenant).toByteArray());
     }
 
     Takeover takeover(PointView view) {

@@ -44,8 +44,8 @@ public record CatalogueTransition(CatalogueRecords records) {
         Table table = records.table(before, definition.name());
         Counters counters = records.counters(before);
         if (table == null) {
-            Reply rejection = MigrationDeclarations.rejection(definition, declare.migration());
-            return rejection == null ? new Reply.TableIs(create(declare, null, counters, writes)) : rejection;
+            Reply rejection = rejectionOfCreation(declare, before);
+            return rejection == null ? new Reply.TableIs(create(declare, null, before, writes)) : rejection;
         }
         boolean sameOwner = declare.resource() != null && declare.resource().equals(table.resource());
         if (table.status() == Table.Status.DELETING) {
@@ -115,12 +115,22 @@ public record CatalogueTransition(CatalogueRecords records) {
         }
     }
 
+    /** Returns why a table with an unused name cannot be created, or null if it can. */
+    Reply rejectionOfCreation(Command.DeclareTable declare, PointView before) {
+        Reply rejection = new TenantsTransition(records)
+                .rejectionOfCreation(declare.definition().name(), before);
+        return rejection == null
+                ? MigrationDeclarations.rejection(declare.definition(), declare.migration())
+                : rejection;
+    }
+
     /**
      * Creates a table. The name must be unused.
      *
      * @param loaderOrNull the job that loads the table's initial items
      */
-    Table create(Command.DeclareTable declare, Job loaderOrNull, Counters counters, WriteBatch writes) {
+    Table create(Command.DeclareTable declare, Job loaderOrNull, PointView before, WriteBatch writes) {
+        Counters counters = records.counters(before);
         TableDefinition definition =
                 InsightsSettings.withChangeTime(declare.definition().ofExisting(), declare.nowMillis());
         int next = counters.nextTable()
@@ -139,6 +149,7 @@ public record CatalogueTransition(CatalogueRecords records) {
         // Every group accepts items of any table, but must first learn for which consumers to capture changes.
         Table created = loaderOrNull == null ? declared.activatedIfReady() : loaderOrNull.loading(declared);
         records.add(writes, created);
+        new TenantsTransition(records).count(created, 1, before, writes);
         records.save(writes, counters.next(migration == null ? next : next + 1));
         return created;
     }
@@ -361,6 +372,7 @@ public record CatalogueTransition(CatalogueRecords records) {
             return new Reply.Rejected(Kind.RESOURCE_IN_USE, "Table is not being deleted: " + table.name());
         }
         records.delete(writes, table);
+        new TenantsTransition(records).count(table, -1, before, writes);
         // What its resource has declared goes with it; others may have made targets for whatever table has the name.
         ScaledUnits.of(table.definition()).stream()
                 .map(of -> records.target(before, of))

@@ -33,14 +33,14 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
         }
         Reply rejection = known == null ? rejection(begin.job(), step) : null;
         if (rejection == null) {
-            rejection = MigrationDeclarations.rejection(declare.definition(), declare.migration());
+            rejection = tables.rejectionOfCreation(declare, step.before());
         }
         if (rejection != null) {
             return rejection;
         }
         Job job = known == null ? begin.job() : known;
         // This also increments the catalogue version.
-        Table table = tables.create(declare, job, records.counters(step.before()), step.writes());
+        Table table = tables.create(declare, job, step.before(), step.writes());
         save(job.withTargetTable(table.number()), step);
         return new Reply.TableIs(table);
     }

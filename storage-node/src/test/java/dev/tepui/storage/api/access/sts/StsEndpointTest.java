@@ -6,6 +6,7 @@ import dev.tepui.storage.api.access.CredentialEndpoint.Response;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -28,6 +29,7 @@ class StsEndpointTest {
     private AccessSettings settings;
     private TestIssuer issuer;
     private String token;
+    private Account account = Account.OWNER;
     private int poolVersion = PoolVersion.NEWEST;
     private long nowMillis = NOW * 1_000;
     private CompletableFuture<Boolean> review = CompletableFuture.completedFuture(true);
@@ -39,7 +41,8 @@ class StsEndpointTest {
                 return review;
             },
             () -> nowMillis,
-            () -> poolVersion);
+            () -> poolVersion,
+            namespace -> account);
 
     @BeforeEach
     void trust() throws GeneralSecurityException {
@@ -80,6 +83,18 @@ class StsEndpointTest {
                 .endsWith("<ResponseMetadata><RequestId>request-1</RequestId></ResponseMetadata>"
                         + "</AssumeRoleWithWebIdentityResponse>");
         assertThat(ask(login(TokenService.ANY_ROLE, "")).status()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldSelectTheAccountByTheRoleOrElseByTheNamespace() {
+        account = new Account("111111111111");
+
+        assertThat(ask(login(TokenService.ANY_ROLE, "")).principal().account()).isEqualTo(account);
+        assertThat(container(token).principal().account()).isEqualTo(account);
+        assertThat(ask(login("arn:aws:iam::111111111111:role/shop.orders", "")).body())
+                .contains("arn:aws:sts::111111111111:assumed-role/shop.orders/web");
+        assertThat(ask(login(ROLE, "")).principal().account()).isEqualTo(Account.OWNER);
+        assertRejected(login("arn:aws:iam::222222222222:role/shop.orders", ""), 403, "AccessDenied", "");
     }
 
     @Test

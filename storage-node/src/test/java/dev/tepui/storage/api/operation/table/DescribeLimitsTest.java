@@ -2,6 +2,10 @@ package dev.tepui.storage.api.operation.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.ReadMemoryAllowance;
+import dev.tepui.storage.api.operation.TableUsageObserver;
+import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.wire.json.JsonText;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +20,8 @@ class DescribeLimitsTest {
         JsonText out = new JsonText();
 
         new DescribeLimits(() -> new Quotas(ofTable, 0, ofPool, 0))
-                .handle(null)
+                .handle(new Call(
+                        Caller.ITSELF, null, new byte[0], ReadMemoryAllowance.UNLIMITED, TableUsageObserver.NONE))
                 .toCompletableFuture()
                 .join()
                 .write(out);

@@ -1,0 +1,55 @@
+package dev.tepui.storage.api.operation;
+
+import dev.tepui.storage.model.catalogue.Tenants;
+import dev.tepui.storage.model.identity.Account;
+import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.TableName;
+import java.util.List;
+
+/**
+ * Resolves the names and ARNs of one request to stored names, for both its authorization and its operation. Immutable.
+ *
+ * @param account the caller's account
+ * @param tenants empty unless authorization is enforced; the account in an ARN is then ignored
+ */
+public record AccountScope(Account account, Tenants tenants) {
+    private static final AccountScope OWNER = new AccountScope(Account.OWNER, Tenants.NONE);
+
+    /** The scope that reaches no other account. */
+    public static AccountScope confinedTo(Account account) {
+        return account.isTenant() ? new AccountScope(account, Tenants.NONE) : OWNER;
+    }
+
+    /** The stored name of a table that is given by name or ARN. */
+    public String table(String nameOrArn) {
+        return accountIn(nameOrArn).qualify(TableName.resolve(nameOrArn));
+    }
+
+    /** The stored name of the table in the ResourceArn of a tagging operation. */
+    public String taggedTable(String arn) {
+        return accountIn(arn).qualify(TableName.ofResource(arn));
+    }
+
+    /** Resolves a stored name that the client has sent back in a token, and may have forged. */
+    public String returned(String stored) {
+        return reach(Account.of(stored)).qualify(Account.localName(stored));
+    }
+
+    /** The account that an ARN refers to; the caller's for a name. */
+    public Account accountIn(String nameOrArn) {
+        return Account.inArn(nameOrArn).map(this::reach).orElse(account);
+    }
+
+    /** The owner's clients may use any unknown ID for their own account. A tenant must not learn which IDs exist. */
+    private Account reach(Account named) {
+        return tenants.find(account.isTenant() ? account : named).isPresent() ? named : account;
+    }
+
+    /** Denies a request that makes members contact a destination that the account may not use. */
+    public void checkDestinations(String... destinations) {
+        String obstacle = tenants.obstacleToContact(account, List.of(destinations));
+        if (obstacle != null) {
+            throw ApiError.of(ApiError.Type.ACCESS_DENIED, obstacle);
+        }
+    }
+}
