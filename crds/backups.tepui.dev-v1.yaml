@@ -73,8 +73,14 @@ spec:
                   \ pool `default` in the same namespace. Immutable."
                 properties:
                   name:
-                    description: "The name of a StoragePool in the same namespace."
+                    description: "The name of a StoragePool."
                     maxLength: 40
+                    minLength: 1
+                    type: "string"
+                  namespace:
+                    description: "The namespace of a shared StoragePool. Defaults\
+                      \ to that of this resource."
+                    maxLength: 63
                     minLength: 1
                     type: "string"
                 required:
@@ -102,8 +108,10 @@ spec:
             - fieldPath: ".poolRef"
               message: "poolRef is immutable: a backup belongs to one table. Create\
                 \ a new Backup instead"
-              rule: "(has(self.poolRef) ? self.poolRef.name : 'default') == (has(oldSelf.poolRef)\
-                \ ? oldSelf.poolRef.name : 'default')"
+              rule: "has(self.poolRef) && has(oldSelf.poolRef) ? self.poolRef == oldSelf.poolRef\
+                \ : (!has(self.poolRef) || self.poolRef.name == 'default' && !has(self.poolRef.__namespace__))\
+                \ && (!has(oldSelf.poolRef) || oldSelf.poolRef.name == 'default' &&\
+                \ !has(oldSelf.poolRef.__namespace__))"
           status:
             default:
               observedGeneration: -1
@@ -118,7 +126,8 @@ spec:
                     description: "The Amazon Resource Name (ARN)."
                     type: "string"
                   ownerAccountID:
-                    description: "The AWS account ID in the ARN. Always `000000000000`."
+                    description: "The AWS account ID in the ARN: `000000000000`, or\
+                      \ that of a tenant."
                     type: "string"
                   partition:
                     description: "The AWS partition in the ARN. Always `aws`."

@@ -76,8 +76,14 @@ spec:
                   \ pool `default` in the same namespace. Immutable."
                 properties:
                   name:
-                    description: "The name of a StoragePool in the same namespace."
+                    description: "The name of a StoragePool."
                     maxLength: 40
+                    minLength: 1
+                    type: "string"
+                  namespace:
+                    description: "The namespace of a shared StoragePool. Defaults\
+                      \ to that of this resource."
+                    maxLength: 63
                     minLength: 1
                     type: "string"
                 required:
@@ -133,8 +139,10 @@ spec:
             - fieldPath: ".poolRef"
               message: "poolRef is immutable: the existing backups belong to one table.\
                 \ Create a new BackupSchedule instead"
-              rule: "(has(self.poolRef) ? self.poolRef.name : 'default') == (has(oldSelf.poolRef)\
-                \ ? oldSelf.poolRef.name : 'default')"
+              rule: "has(self.poolRef) && has(oldSelf.poolRef) ? self.poolRef == oldSelf.poolRef\
+                \ : (!has(self.poolRef) || self.poolRef.name == 'default' && !has(self.poolRef.__namespace__))\
+                \ && (!has(oldSelf.poolRef) || oldSelf.poolRef.name == 'default' &&\
+                \ !has(oldSelf.poolRef.__namespace__))"
           status:
             default:
               observedGeneration: -1

@@ -92,7 +92,8 @@ spec:
                     description: "The Amazon Resource Name (ARN)."
                     type: "string"
                   ownerAccountID:
-                    description: "The AWS account ID in the ARN. Always `000000000000`."
+                    description: "The AWS account ID in the ARN: `000000000000`, or\
+                      \ that of a tenant."
                     type: "string"
                   partition:
                     description: "The AWS partition in the ARN. Always `aws`."

@@ -1717,6 +1717,159 @@ spec:
                         type: "string"
                     type: "object"
                 type: "object"
+              sharing:
+                description: "Lets other namespaces keep tables in this pool, each\
+                  \ in its own account. Requires `authentication: Required`. Disabled\
+                  \ by default. A change needs no restart."
+                properties:
+                  allowedDestinations:
+                    description: "What the sinks, migrations, imports and exports\
+                      \ of each tenant may reach: `s3://bucket/folder`, or `http://`,\
+                      \ `https://` or `kafka://` with a host and an optional port.\
+                      \ A host may begin with `*.`, and `{namespace}` stands for the\
+                      \ tenant. Defaults to none."
+                    items:
+                      pattern: "^(s3://([a-z0-9.-]|[{]namespace[}])+(/[^*]*)?|(https?|kafka)://([*][.])?([a-z0-9.-]|[{]namespace[}])+(:[0-9]{1,5})?)$"
+                      type: "string"
+                    maxItems: 100
+                    type: "array"
+                  namespaceSelector:
+                    description: "Selects the namespaces that may keep tables in the\
+                      \ pool. `{}` selects all. A namespace that no longer matches\
+                      \ loses access, and its data is kept."
+                    properties:
+                      matchExpressions:
+                        description: "The requirements that a namespace must meet."
+                        items:
+                          properties:
+                            key:
+                              description: "The key of a label."
+                              type: "string"
+                            operator:
+                              description: "How the label is compared with `values`."
+                              enum:
+                              - "In"
+                              - "NotIn"
+                              - "Exists"
+                              - "DoesNotExist"
+                              type: "string"
+                            values:
+                              description: "The values for `In` and `NotIn`."
+                              items:
+                                type: "string"
+                              type: "array"
+                          required:
+                          - "key"
+                          - "operator"
+                          type: "object"
+                        type: "array"
+                      matchLabels:
+                        additionalProperties:
+                          type: "string"
+                        description: "The labels that a namespace must have."
+                        type: "object"
+                    type: "object"
+                    x-kubernetes-map-type: "atomic"
+                  quota:
+                    description: "The default quota of each tenant. Defaults to no\
+                      \ limits."
+                    properties:
+                      readCapacityUnits:
+                        description: "The maximum read capacity units per second."
+                        format: "int64"
+                        minimum: 1.0
+                        type: "integer"
+                      storage:
+                        anyOf:
+                        - type: "integer"
+                        - type: "string"
+                        description: "The size of all items and index entries from\
+                          \ which writes that add data are rejected, such as `10Gi`."
+                        minimum: 1000000.0
+                        pattern: "^([0-9]+(\\.[0-9]+)?(Ki|Mi|Gi|Ti|Pi|Ei|k|M|G|T|P|E)|[0-9]{7,})$"
+                        x-kubernetes-int-or-string: true
+                      tables:
+                        description: "The maximum number of tables."
+                        format: "int64"
+                        minimum: 1.0
+                        type: "integer"
+                      writeCapacityUnits:
+                        description: "The maximum write capacity units per second."
+                        format: "int64"
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
+                  tenants:
+                    description: "Settings for single namespaces. In the chart's `sharedPool`,\
+                      \ a listed namespace gets its account even without a Table."
+                    items:
+                      properties:
+                        accountID:
+                          description: "The account of the namespace, as 12 digits.\
+                            \ The ID of a retired account gives the namespace its\
+                            \ data, and an unused ID starts empty. Defaults to a generated\
+                            \ ID."
+                          maxLength: 12
+                          pattern: "^[0-9]{12}$"
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "This account belongs to the pool's own namespace.\
+                              \ Choose another ID"
+                            rule: "self != '000000000000'"
+                        allowedDestinations:
+                          description: "Destinations in addition to those that all\
+                            \ tenants may reach."
+                          items:
+                            pattern: "^(s3://([a-z0-9.-]|[{]namespace[}])+(/[^*]*)?|(https?|kafka)://([*][.])?([a-z0-9.-]|[{]namespace[}])+(:[0-9]{1,5})?)$"
+                            type: "string"
+                          maxItems: 100
+                          type: "array"
+                        namespace:
+                          description: "The name of the namespace. It must also match\
+                            \ `namespaceSelector`."
+                          maxLength: 63
+                          minLength: 1
+                          type: "string"
+                        quota:
+                          description: "Overrides single fields of the default quota."
+                          properties:
+                            readCapacityUnits:
+                              description: "The maximum read capacity units per second."
+                              format: "int64"
+                              minimum: 1.0
+                              type: "integer"
+                            storage:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              description: "The size of all items and index entries\
+                                \ from which writes that add data are rejected, such\
+                                \ as `10Gi`."
+                              minimum: 1000000.0
+                              pattern: "^([0-9]+(\\.[0-9]+)?(Ki|Mi|Gi|Ti|Pi|Ei|k|M|G|T|P|E)|[0-9]{7,})$"
+                              x-kubernetes-int-or-string: true
+                            tables:
+                              description: "The maximum number of tables."
+                              format: "int64"
+                              minimum: 1.0
+                              type: "integer"
+                            writeCapacityUnits:
+                              description: "The maximum write capacity units per second."
+                              format: "int64"
+                              minimum: 1.0
+                              type: "integer"
+                          type: "object"
+                      required:
+                      - "namespace"
+                      type: "object"
+                    maxItems: 1000
+                    type: "array"
+                    x-kubernetes-list-map-keys:
+                    - "namespace"
+                    x-kubernetes-list-type: "map"
+                required:
+                - "namespaceSelector"
+                type: "object"
               slowRequestMillis:
                 description: "The duration from which the members log a request with\
                   \ its phases, up to 60000 milliseconds. Defaults to 100, and 0 disables\
@@ -1967,6 +2120,12 @@ spec:
             required:
             - "zones"
             type: "object"
+            x-kubernetes-validations:
+            - fieldPath: ".sharing"
+              message: "A shared pool must authenticate its clients. Set authentication\
+                \ to Required"
+              rule: "!has(self.sharing) || has(self.authentication) && self.authentication\
+                \ == 'Required'"
           status:
             default:
               observedGeneration: -1
@@ -2574,6 +2733,45 @@ spec:
                       \ expanded to. It never decreases."
                     x-kubernetes-int-or-string: true
                 type: "object"
+              tenants:
+                description: "The accounts of other namespaces, and the namespaces\
+                  \ that are waiting for one."
+                items:
+                  properties:
+                    accountID:
+                      description: "The account ID in the ARNs of its tables. Absent\
+                        \ if it has no account."
+                      type: "string"
+                    message:
+                      description: "Why the namespace cannot use the pool, or cannot\
+                        \ use all of it."
+                      type: "string"
+                    namespace:
+                      description: "The name of the namespace."
+                      type: "string"
+                    namespaceUID:
+                      description: "The UID of the namespace that has, or last had,\
+                        \ the account."
+                      type: "string"
+                    state:
+                      description: "`Active`; `Pending` until the members have its\
+                        \ access key; `Denied` without consent; `Held` until the owner\
+                        \ chooses an account; `Retired` after the namespace was deleted;\
+                        \ or `Recovered` from a lost pool and waiting for its namespace."
+                      enum:
+                      - "Active"
+                      - "Denied"
+                      - "Held"
+                      - "Pending"
+                      - "Recovered"
+                      - "Retired"
+                      type: "string"
+                    tables:
+                      description: "The number of tables in the account."
+                      format: "int64"
+                      type: "integer"
+                  type: "object"
+                type: "array"
               version:
                 description: "The pool version, which determines the formats that\
                   \ members write and send. Absent while no member reports it."

@@ -841,8 +841,14 @@ spec:
                   \ pool `default` in the same namespace. Immutable."
                 properties:
                   name:
-                    description: "The name of a StoragePool in the same namespace."
+                    description: "The name of a StoragePool."
                     maxLength: 40
+                    minLength: 1
+                    type: "string"
+                  namespace:
+                    description: "The namespace of a shared StoragePool. Defaults\
+                      \ to that of this resource."
+                    maxLength: 63
                     minLength: 1
                     type: "string"
                 required:
@@ -2733,8 +2739,10 @@ spec:
             - fieldPath: ".poolRef"
               message: "poolRef is immutable: a table cannot move to another pool.\
                 \ Create a new table in that pool instead"
-              rule: "(has(self.poolRef) ? self.poolRef.name : 'default') == (has(oldSelf.poolRef)\
-                \ ? oldSelf.poolRef.name : 'default')"
+              rule: "has(self.poolRef) && has(oldSelf.poolRef) ? self.poolRef == oldSelf.poolRef\
+                \ : (!has(self.poolRef) || self.poolRef.name == 'default' && !has(self.poolRef.__namespace__))\
+                \ && (!has(oldSelf.poolRef) || oldSelf.poolRef.name == 'default' &&\
+                \ !has(oldSelf.poolRef.__namespace__))"
             - fieldPath: ".autoscaling"
               message: "autoscaling.indexes refers to an index that is not in globalSecondaryIndexes.\
                 \ Correct the indexName, or remove the entry"
@@ -2755,7 +2763,8 @@ spec:
                     description: "The Amazon Resource Name (ARN)."
                     type: "string"
                   ownerAccountID:
-                    description: "The AWS account ID in the ARN. Always `000000000000`."
+                    description: "The AWS account ID in the ARN: `000000000000`, or\
+                      \ that of a tenant."
                     type: "string"
                   partition:
                     description: "The AWS partition in the ARN. Always `aws`."

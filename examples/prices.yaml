@@ -22,13 +22,15 @@ spec:
           labels: {of: on demand}
           expr: |
             sum by (namespace) (
-              (table:tepui_consumed_units:rate5m unless table:tepui_provisioned_units:max)
+              label_replace(
+                table:tepui_consumed_units:rate5m unless table:tepui_provisioned_units:max,
+                "namespace", "$1", "table", "(.+)/.+")
                 * on (units) group_left () tepui:price:million_units
             ) * 3600 / 1e6
         - record: namespace:tepui_cost:per_hour
           labels: {of: provisioned}
           expr: |
-            sum by (namespace) (table:tepui_provisioned_units:max * on (units) group_left () tepui:price:unit_hour)
+            sum by (namespace) (namespace:tepui_provisioned_units:sum * on (units) group_left () tepui:price:unit_hour)
         - record: namespace:tepui_cost:per_hour
           labels: {of: storage}
           expr: namespace:tepui_stored_bytes:sum / 1e9 / 730 * on () group_left () tepui:price:gigabyte_month

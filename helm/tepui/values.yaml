@@ -106,6 +106,10 @@ service:
   # Annotations for the operator's Service.
   annotations: {}
 
+# A shared StoragePool, as `namespace/name`, for the Tables of namespaces that have no default pool. The operator then
+# creates no default pools. A change moves no existing Table.
+sharedPool: ""
+
 defaultPoolTemplate:
   # Lets the operator create a default pool for the first Table of a namespace. With `false`, the Table waits until you
   # apply a StoragePool.

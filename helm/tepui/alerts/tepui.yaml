@@ -623,11 +623,24 @@ groups:
         expr: max by (namespace, tepui_dev_pool, table, index) (tepui_max_write_units)
         labels:
           units: write
+      # In a shared pool, the name of a tenant's table begins with its namespace.
       - record: namespace:tepui_consumed_units:rate5m
-        expr: sum by (namespace, units) (table:tepui_consumed_units:rate5m)
+        expr: |
+          sum by (namespace, units) (
+            label_replace(table:tepui_consumed_units:rate5m, "namespace", "$1", "table", "(.+)/.+")
+          )
       - record: namespace:tepui_provisioned_units:sum
-        expr: sum by (namespace, units) (table:tepui_provisioned_units:max)
+        expr: |
+          sum by (namespace, units) (
+            label_replace(table:tepui_provisioned_units:max, "namespace", "$1", "table", "(.+)/.+")
+          )
       - record: namespace:tepui_stored_bytes:sum
-        expr: sum by (namespace) ({__name__=~"tepui_table_bytes|tepui_index_bytes"})
+        expr: |
+          sum by (namespace) (
+            label_replace({__name__=~"tepui_table_bytes|tepui_index_bytes"}, "namespace", "$1", "table", "(.+)/.+")
+          )
       - record: namespace:tepui_requests:rate5m
-        expr: sum by (namespace) (rate(tepui_requests_total[5m]))
+        expr: |
+          sum by (namespace) (
+            label_replace(rate(tepui_requests_total[5m]), "namespace", "$1", "table", "(.+)/.+")
+          )

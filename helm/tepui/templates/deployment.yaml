@@ -65,6 +65,10 @@ spec:
             - name: TEPUI_DEFAULT_POOL_SPEC
               value: {{ toJson . | replace "$" "\\u0024" | quote }}
             {{- end }}
+            {{- with .Values.sharedPool }}
+            - name: TEPUI_DEFAULT_POOL_SHARED
+              value: {{ . | quote }}
+            {{- end }}
             {{- with .Values.defaultPoolZones }}
             - name: TEPUI_DEFAULT_POOL_ZONES
               value: {{ join "," . | quote }}

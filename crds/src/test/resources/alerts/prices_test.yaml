@@ -42,3 +42,22 @@ tests:
         exp_samples:
           - labels: '{namespace="shop"}'
             value: 0.2967
+  - name: the tables of a shared pool are charged to their tenants
+    interval: 1m
+    input_series:
+      - series: tepui_consumed_read_units_total{namespace="platform", tepui_dev_pool="shared", pod="shared-a-0", table="shop/orders", index=""}
+        values: 0+60000x40
+      - series: tepui_provisioned_read_units{namespace="platform", tepui_dev_pool="shared", pod="shared-a-0", table="web/orders", index=""}
+        values: 500x40
+      - series: tepui_provisioned_write_units{namespace="platform", tepui_dev_pool="shared", pod="shared-a-0", table="web/orders", index=""}
+        values: 200x40
+      - series: tepui_table_bytes{namespace="platform", tepui_dev_pool="shared", pod="shared-a-0", table="shop/orders"}
+        values: 730000000000x40
+    promql_expr_test:
+      - expr: round(sum by (namespace) (namespace:tepui_cost:per_hour), 0.0001)
+        eval_time: 20m
+        exp_samples:
+          - labels: '{namespace="shop"}'
+            value: 0.56
+          - labels: '{namespace="web"}'
+            value: 0.15

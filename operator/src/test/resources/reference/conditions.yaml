@@ -28,6 +28,11 @@ reasons:
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
     action: Wait. If the deletion waits for the object store or another region, the message explains how to skip that.
     see: tables.md#deletion-and-retention
+  PoolNotShared:
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
+    Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
+    action: Ask the pool's owner for the change that the message names.
+    see: shared-pools.md
   PoolNotFound:
     Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False

@@ -146,9 +146,9 @@ rules:
   - apiGroups: [authentication.k8s.io]
     resources: [tokenreviews]
     verbs: [create]
-  # To discover the cluster's zones.
+  # To discover the cluster's zones, and the tenants of shared pools.
   - apiGroups: [""]
-    resources: [nodes]
+    resources: [nodes, namespaces]
     verbs: [list]
 ---
 # Source: tepui/templates/rbac.yaml

@@ -78,6 +78,9 @@ public interface OperatorSettings {
         @WithDefault("true")
         boolean create();
 
+        /** The shared pool, as {@code namespace/name}, that a Table uses instead of a new default pool. */
+        Optional<String> shared();
+
         /** The {@code spec} of a default pool, as JSON. Its zones and object store override the separate settings. */
         Optional<String> spec();
 

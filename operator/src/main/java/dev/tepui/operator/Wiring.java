@@ -11,6 +11,7 @@ import dev.tepui.operator.apply.PoolApplier;
 import dev.tepui.operator.apply.RegionApplier;
 import dev.tepui.operator.apply.TableApplier;
 import dev.tepui.operator.apply.TableResources;
+import dev.tepui.operator.apply.TenantApplier;
 import dev.tepui.operator.apply.TlsApplier;
 import dev.tepui.operator.backup.BackupSettings;
 import dev.tepui.operator.certificate.Certificates;
@@ -25,6 +26,7 @@ import dev.tepui.operator.observe.AdminTokens;
 import dev.tepui.operator.observe.BackupListCache;
 import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.ClaimedTables;
+import dev.tepui.operator.observe.DefaultSharedPool;
 import dev.tepui.operator.observe.NamespaceClaims;
 import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.PoolTables;
@@ -32,9 +34,11 @@ import dev.tepui.operator.observe.ResourceRename;
 import dev.tepui.operator.observe.RoleReviews;
 import dev.tepui.operator.observe.TableListings;
 import dev.tepui.operator.observe.TableObserver;
+import dev.tepui.operator.observe.TenantObserver;
 import dev.tepui.operator.observe.TokenIssuer;
 import dev.tepui.operator.pool.ClientAccess;
 import dev.tepui.operator.pool.PoolReconciler;
+import dev.tepui.operator.pool.Sharing;
 import dev.tepui.operator.table.TableReconciler;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -188,7 +192,7 @@ public class Wiring {
 
     @Produces
     @Singleton
-    ClientAccess clientAccess(OperatorSettings settings, Clock clock) {
+    ClientAccess clientAccess(OperatorSettings settings, NodeClient nodes, Clock clock) {
         String ofNewPools = switch (settings.pool().authentication()) {
             case NONE -> Authentication.NONE;
             case OBSERVE -> Authentication.OBSERVE;
@@ -198,6 +202,11 @@ public class Wiring {
                 new AccessObserver(new TokenIssuer(clock)),
                 new AccessApplier(Wiring::random, clock),
                 new FunctionApplier(Wiring::token),
+                new Sharing(
+                        new TenantObserver(
+                                nodes,
+                                DefaultSharedPool.parse(settings.defaultPool().shared())),
+                        new TenantApplier(nodes, Wiring::random)),
                 ofNewPools);
     }
 
@@ -215,9 +224,10 @@ public class Wiring {
     @Singleton
     TableObserver tableObserver(
             NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, OperatorSettings settings, Clock clock) {
-        boolean zonesAreKnown = defaultPoolTemplate(settings.defaultPool())
-                .map(spec -> spec.getZones() != null)
-                .orElse(true);
+        boolean zonesAreKnown = settings.defaultPool().shared().isPresent()
+                || defaultPoolTemplate(settings.defaultPool())
+                        .map(spec -> spec.getZones() != null)
+                        .orElse(true);
         ResourceRename renaming = new ResourceRename(settings.table().renaming(), clock);
         return new TableObserver(nodes, tokens, claims, renaming, zonesAreKnown, clock);
     }
@@ -246,6 +256,7 @@ public class Wiring {
         return new TableReconciler.Settings(
                 defaultPoolTemplate(settings.defaultPool()),
                 settings.defaultPool().after(),
+                DefaultSharedPool.parse(settings.defaultPool().shared()),
                 settings.table().refresh());
     }
 

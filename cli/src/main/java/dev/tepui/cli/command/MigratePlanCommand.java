@@ -2,6 +2,7 @@ package dev.tepui.cli.command;
 
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
+import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.migration.Check;
 import dev.tepui.cli.migration.MigrationEstimate;
 import dev.tepui.cli.migration.MigrationManifest;
@@ -11,7 +12,6 @@ import dev.tepui.cli.migration.SourceClients;
 import dev.tepui.cli.migration.SourceCredentials;
 import dev.tepui.cli.migration.SourceInspector;
 import dev.tepui.crd.v1alpha1.MigrationSource;
-import dev.tepui.crd.v1alpha1.PoolReference;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.net.URI;
@@ -60,7 +60,10 @@ final class MigratePlanCommand implements Callable<Integer> {
             description = "Uses the credentials in this Secret, as the migration will.")
     private String secret;
 
-    @Option(names = "--pool", paramLabel = "NAME", description = "The target StoragePool. Defaults to 'default'.")
+    @Option(
+            names = "--pool",
+            paramLabel = "NAME",
+            description = "The target StoragePool, or NAMESPACE/NAME. Defaults to 'default'.")
     private String pool;
 
     @Option(
@@ -90,7 +93,7 @@ final class MigratePlanCommand implements Callable<Integer> {
                 .withNamespace(plugin.namespace())
                 .build());
         table.setSpec(MigrationManifest.spec(observed, source, readUnits));
-        table.getSpec().setPoolRef(pool == null ? null : new PoolReference(pool));
+        table.getSpec().setPoolRef(pool == null ? null : Names.reference(pool));
         table.setStatus(null);
         List<Check> checks = new ArrayList<>(SourceChecks.of(observed, awsOptions()));
         checks.add(credentials.check());

@@ -82,6 +82,9 @@ public final class Cluster implements AutoCloseable {
 
     /** @param name null for the only pool of the namespace, or else the pool {@code default} */
     public StoragePool pool(String name) {
+        if (name != null && name.contains("/")) {
+            throw notOwned(name);
+        }
         StoragePool pool = client.resources(StoragePool.class)
                 .withName(name == null ? Names.DEFAULT_POOL : name)
                 .get();
@@ -92,6 +95,15 @@ public final class Cluster implements AutoCloseable {
         if (name == null && pools.size() == 1) {
             return pools.getFirst();
         }
+        if (pools.isEmpty()) {
+            list(Table.class).stream()
+                    .map(Names::poolOf)
+                    .filter(used -> used.contains("/"))
+                    .findFirst()
+                    .ifPresent(shared -> {
+                        throw notOwned(shared);
+                    });
+        }
         String found = pools.isEmpty()
                 ? "Select another namespace with --namespace."
                 : "Specify one of: "
@@ -99,6 +111,11 @@ public final class Cluster implements AutoCloseable {
         throw new CommandException("The namespace " + namespace() + " has no StoragePool"
                 + (name == null && pools.isEmpty() ? "" : " " + Objects.requireNonNullElse(name, Names.DEFAULT_POOL))
                 + ". " + found);
+    }
+
+    private CommandException notOwned(String pool) {
+        return new CommandException("The namespace " + namespace() + " uses the shared pool " + pool
+                + ", and this command needs a pool of its own. To check its tables, run: kubectl get tables.tepui.dev");
     }
 
     /** Finds a Table by its resource name, or else by its name in the DynamoDB API. */

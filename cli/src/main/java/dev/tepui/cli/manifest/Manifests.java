@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupSpec;
 import dev.tepui.crd.v1alpha1.LocalReference;
+import dev.tepui.crd.v1alpha1.PoolReference;
 import dev.tepui.crd.v1alpha1.RestoreSource;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
@@ -13,7 +14,10 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 
 /** Builds the manifests of backups and restores. */
 public final class Manifests {
@@ -101,7 +105,10 @@ public final class Manifests {
     }
 
     private static ObjectMeta metadata(Table table, String name) {
+        Map<String, String> binding = new HashMap<>(table.getMetadata().getAnnotations());
+        binding.keySet().retainAll(Set.of(PoolReference.SHARED_POOL));
         return new ObjectMetaBuilder()
+                .withAnnotations(binding)
                 .withNamespace(table.getMetadata().getNamespace())
                 .withName(name)
                 .build();

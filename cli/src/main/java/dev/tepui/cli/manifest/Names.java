@@ -24,10 +24,18 @@ public final class Names {
         return resource.getMetadata().getName();
     }
 
-    /** The name of the pool that holds a table. */
+    /** The name of the pool that holds a table; {@code namespace/name} for a pool in another namespace. */
     public static String poolOf(Table table) {
-        PoolReference reference = table.getSpec().getPoolRef();
-        return reference == null || reference.name() == null ? DEFAULT_POOL : reference.name();
+        PoolReference pool = PoolReference.of(table, table.getSpec().getPoolRef());
+        return pool.namespace().equals(table.getMetadata().getNamespace())
+                ? pool.name()
+                : pool.namespace() + "/" + pool.name();
+    }
+
+    /** Parses a result of {@link #poolOf}. */
+    public static PoolReference reference(String pool) {
+        String[] parts = pool.split("/", 2);
+        return parts.length == 1 ? new PoolReference(pool) : new PoolReference(parts[1], parts[0]);
     }
 
     /** Selects the pods of a pool's members. */

@@ -48,10 +48,9 @@ final class BackupSchema {
                 at(root, "spec.tableName"),
                 rule(TableSchema.NAME_RULE, TableSchema.NAME_TEXT),
                 rule("self == oldSelf", "tableName is immutable: " + why));
-        String pool = "(has(self.poolRef) ? self.poolRef.name : 'default')";
+
         addRules(
                 at(root, "spec"),
-                rule(pool + " == " + pool.replace("self.", "oldSelf."), "poolRef is immutable: " + why)
-                        .pointingAt("poolRef"));
+                rule(SharingSchema.SAME_POOL, "poolRef is immutable: " + why).pointingAt("poolRef"));
     }
 }

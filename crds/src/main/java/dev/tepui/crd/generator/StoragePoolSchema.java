@@ -38,6 +38,7 @@ final class StoragePoolSchema {
         migrationSources(root);
         TemplateSchema.refine(root);
         PeerSchema.refine(root);
+        SharingSchema.refine(root);
         ObjectStoreSchema.refine(root);
         TlsSchema.refine(root);
         EncryptionSchema.refine(root);
@@ -90,6 +91,11 @@ final class StoragePoolSchema {
     private static void quantities(JSONSchemaProps root) {
         for (String path : List.of("spec.resources.limits", "spec.resources.requests")) {
             at(root, path).getAdditionalProperties().getSchema().setPattern(QUANTITY);
+        }
+        for (String path : List.of("spec.sharing.quota.storage", "spec.sharing.tenants[].quota.storage")) {
+            // A rule for each tenant would exceed the API server's cost budget.
+            at(root, path).setPattern(VOLUME);
+            at(root, path).setMinimum(1e6);
         }
         for (String path : List.of("spec.storage.size", "spec.storage.growth.limit")) {
             at(root, path).setPattern(VOLUME);

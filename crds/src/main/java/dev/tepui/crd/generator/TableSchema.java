@@ -317,11 +317,11 @@ final class TableSchema {
 
     /** Rules for the fields that DynamoDB's CreateTable does not have. */
     private static void ours(JSONSchemaProps root) {
-        String pool = "(has(self.poolRef) ? self.poolRef.name : 'default')";
+
         addRules(
                 at(root, "spec"),
                 rule(
-                                pool + " == " + pool.replace("self.", "oldSelf."),
+                                SharingSchema.SAME_POOL,
                                 "poolRef is immutable: a table cannot move to another pool. Create a new table in"
                                         + " that pool instead")
                         .pointingAt("poolRef"),

@@ -12,7 +12,7 @@ public record AckResourceMetadata(
         @JsonPropertyDescription("The Amazon Resource Name (ARN).")
         String arn,
 
-        @Required @JsonPropertyDescription("The AWS account ID in the ARN. Always `000000000000`.")
+        @Required @JsonPropertyDescription("The AWS account ID in the ARN: `000000000000`, or that of a tenant.")
         String ownerAccountID,
 
         @JsonPropertyDescription("The AWS partition in the ARN. Always `aws`.")

@@ -84,6 +84,11 @@ public final class StoragePoolSpec {
             + " takes effect within seconds, without a restart.")
     private PoolQuotas quotas;
 
+    @JsonPropertyDescription("Lets other namespaces keep tables in this pool, each in its own account."
+            + " Requires `authentication: Required`. Disabled by default. A change needs no"
+            + " restart.")
+    private PoolSharing sharing;
+
     @Default("false")
     @JsonPropertyDescription("If true, all members stop and the pool serves no requests. The volumes and their data"
             + " are kept. Set it to false to resume. Defaults to false.")
@@ -434,5 +439,13 @@ public final class StoragePoolSpec {
 
     public void setOtlpEndpoint(String otlpEndpoint) {
         this.otlpEndpoint = otlpEndpoint;
+    }
+
+    public PoolSharing getSharing() {
+        return sharing;
+    }
+
+    public void setSharing(PoolSharing sharing) {
+        this.sharing = sharing;
     }
 }

@@ -79,6 +79,9 @@ public final class StoragePoolStatus {
     @JsonPropertyDescription("The pool's present zones and volumes, and the progress of a change to them.")
     private PoolMembership membership;
 
+    @JsonPropertyDescription("The accounts of other namespaces, and the namespaces that are waiting for one.")
+    private List<PoolTenantStatus> tenants;
+
     @JsonPropertyDescription("The lost members, and the writes that a forced recovery may lose. Absent while all"
             + " replication groups have quorum.")
     private PoolQuorumLoss quorumLoss;
@@ -324,5 +327,13 @@ public final class StoragePoolStatus {
 
     public void setIntegrity(PoolIntegrity integrity) {
         this.integrity = integrity;
+    }
+
+    public List<PoolTenantStatus> getTenants() {
+        return tenants;
+    }
+
+    public void setTenants(List<PoolTenantStatus> tenants) {
+        this.tenants = tenants;
     }
 }

@@ -163,6 +163,7 @@ class ChartTest {
                         "core persistentvolumes get,list",
                         "authentication.k8s.io tokenreviews create",
                         "core nodes list",
+                        "core namespaces list",
                         "core events create,patch",
                         "authorization.k8s.io localsubjectaccessreviews create",
                         "coordination.k8s.io leases get,list,watch,create,update,patch")

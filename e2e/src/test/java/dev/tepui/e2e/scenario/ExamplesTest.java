@@ -17,9 +17,12 @@ import java.util.stream.Stream;
 /** Applies every example file that contains Tepui resources, checks that it works, and removes it. */
 @SystemTest
 class ExamplesTest {
-    /** Examples of software that uses Tepui resources, or that need AWS. They have their own tests. */
+    /**
+     * Examples of software that uses Tepui resources, or that need AWS or several namespaces. They have their own
+     * tests.
+     */
     private static final Set<String> OTHERS =
-            Set.of("application.yaml", "apps", "testing", "prices.yaml", "migration.yaml");
+            Set.of("application.yaml", "apps", "testing", "prices.yaml", "migration.yaml", "shared-pool.yaml");
 
     @ClusterTest
     void shouldServeEveryExample(TestCluster cluster) throws IOException {

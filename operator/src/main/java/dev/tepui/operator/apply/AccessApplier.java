@@ -62,7 +62,7 @@ public final class AccessApplier {
         remembered.put(pool, RememberedAccess.of(observed.pool(), plan.settings(), now));
         problems.addAll(plan.problems());
         for (FilledSecret filled : plan.filled()) {
-            tryWrite(filled.secret(), () -> fill(filled, client)).ifPresent(problems::add);
+            tryWrite(pool, filled.secret(), () -> fill(filled, client)).ifPresent(problems::add);
         }
         List<String> conflicts = new ArrayList<>();
         Secret settings = external.file()
@@ -94,6 +94,7 @@ public final class AccessApplier {
     private ObservedAccess ensurePoolKey(ObservedAccess observed, List<KeyProblem> problems, KubernetesClient client) {
         PoolNames names = PoolNames.of(observed.pool());
         boolean exists = observed.credentials().stream()
+                .filter(secret -> names.namespace().equals(secret.getMetadata().getNamespace()))
                 .anyMatch(secret ->
                         names.credentialsSecret().equals(secret.getMetadata().getName()));
         if (exists) {
@@ -106,7 +107,8 @@ public final class AccessApplier {
             LOG.infof(
                     "creating the client access key namespace=%s pool=%s secret=%s",
                     names.namespace(), names.name(), names.credentialsSecret());
-            tryWrite(wanted, () -> ResourceCreator.tryCreate(wanted, client)).ifPresent(problems::add);
+            tryWrite(names, wanted, () -> ResourceCreator.tryCreate(wanted, client))
+                    .ifPresent(problems::add);
             present = client.resource(wanted).get();
         }
         return Optional.ofNullable(present)
@@ -116,8 +118,8 @@ public final class AccessApplier {
                 .orElse(observed);
     }
 
-    private static Optional<KeyProblem> tryWrite(Secret secret, Runnable write) {
-        return PoolApplier.writeUnlessRejected(secret, write)
+    private static Optional<KeyProblem> tryWrite(PoolNames pool, Secret secret, Runnable write) {
+        return TenantCalls.writeUnlessRejected(pool, secret, write)
                 .map(reported -> new KeyProblem(
                         secret, "The Kubernetes API rejected the access key for this Secret. " + reported));
     }
@@ -145,7 +147,7 @@ public final class AccessApplier {
     private static boolean isUrgentChange(Secret before, Secret after) {
         AccessFile known = AccessSecret.fileIn(before);
         AccessFile now = AccessSecret.fileIn(after);
-        return !known.keys().equals(now.keys())
+        return !known.allKeys().equals(now.allKeys())
                 || !known.issuers().equals(now.issuers())
                 || !Objects.equals(known.authentication(), now.authentication())
                 || !Objects.equals(

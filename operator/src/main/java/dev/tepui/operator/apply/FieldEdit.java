@@ -26,9 +26,9 @@ record FieldEdit(String manager, String part, ObjectNode fields) {
      */
     boolean tryWrite(HasMetadata resource, KubernetesClient client) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata")
+        patch.set(part, fields.deepCopy());
+        patch.withObject("/metadata")
                 .put("resourceVersion", resource.getMetadata().getResourceVersion());
-        patch.set(part, fields);
         PatchContext context = new PatchContext.Builder()
                 .withPatchType(PatchType.JSON_MERGE)
                 .withFieldManager(manager)

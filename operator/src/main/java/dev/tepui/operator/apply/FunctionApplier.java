@@ -2,6 +2,7 @@ package dev.tepui.operator.apply;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.plan.KeyProblem;
 import dev.tepui.operator.plan.RuntimeSecretPlan;
@@ -31,18 +32,13 @@ public final class FunctionApplier {
     }
 
     /** Writes any changes, and nothing otherwise. Returns the Secrets that the Kubernetes API rejected. */
-    public List<KeyProblem> apply(StoragePool pool, ObservedCredentials observed, Context<StoragePool> context) {
+    public List<KeyProblem> apply(
+            StoragePool pool, List<ObservedCredentials> namespaces, Context<StoragePool> context) {
         KubernetesClient client = context.getClient();
-        RuntimeSecretPlan plan = RuntimeSecretPlan.of(observed, newToken);
         List<KeyProblem> problems = new ArrayList<>();
-        for (Secret secret : plan.write()) {
-            PoolApplier.writeUnlessRejected(secret, () -> write(secret, client))
-                    .map(reported -> new KeyProblem(
-                            secret, "The Kubernetes API rejected this runtime Secret of a function sink. " + reported))
-                    .ifPresent(problems::add);
-        }
-        plan.delete().forEach(secret -> PoolApplier.delete(secret, client));
-        if (!observed.hasFunctionSinks()) {
+        namespaces.forEach(observed ->
+                problems.addAll(perform(PoolNames.of(pool), RuntimeSecretPlan.of(observed, newToken), client)));
+        if (namespaces.stream().noneMatch(ObservedCredentials::hasFunctionSinks)) {
             String name = PoolNames.of(pool).lambdaService();
             Stream.<HasMetadata>concat(
                             context.getSecondaryResourcesAsStream(Service.class),
@@ -50,6 +46,21 @@ public final class FunctionApplier {
                     .filter(object -> name.equals(object.getMetadata().getName()))
                     .forEach(object -> PoolApplier.delete(object, client));
         }
+        return problems;
+    }
+
+    private static List<KeyProblem> perform(PoolNames pool, RuntimeSecretPlan plan, KubernetesClient client) {
+        List<KeyProblem> problems = new ArrayList<>();
+        for (Secret secret : plan.write()) {
+            TenantCalls.writeUnlessRejected(pool, secret, () -> write(secret, client))
+                    .map(reported -> new KeyProblem(
+                            secret, "The Kubernetes API rejected this runtime Secret of a function sink. " + reported))
+                    .ifPresent(problems::add);
+        }
+        plan.delete()
+                .forEach(secret -> TenantCalls.attempt(
+                        new Tenancy(pool, secret.getMetadata().getNamespace()),
+                        () -> PoolApplier.delete(secret, client)));
         return problems;
     }
 

@@ -1,7 +1,7 @@
 package dev.tepui.operator.apply;
 
 import dev.tepui.operator.desired.SdkAttempt;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import java.util.Optional;
 
 /**
@@ -12,4 +12,4 @@ import java.util.Optional;
  * @param tableId identifier of the table that the member has read; empty for a creation and in pools before version 9
  */
 public record ProvisioningRequest(
-        PoolNames pool, Optional<SdkAttempt> attempt, Optional<String> fence, Optional<String> tableId) {}
+        Tenancy tenancy, Optional<SdkAttempt> attempt, Optional<String> fence, Optional<String> tableId) {}

@@ -2,8 +2,8 @@ package dev.tepui.operator.apply;
 
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.VerificationTable;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedSchedule;
-import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.SchedulePlan;
 import dev.tepui.operator.plan.VerificationPlan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -74,11 +74,11 @@ public final class ScheduleApplier {
     }
 
     private static Optional<Table> original(ObservedSchedule observed, KubernetesClient client) {
-        return client.resources(Table.class).inNamespace(observed.pool().namespace()).list().getItems().stream()
+        return client.resources(Table.class).inNamespace(observed.tenancy().namespace()).list().getItems().stream()
                 .filter(table -> table.getSpec()
                         .getTableName()
                         .equals(observed.schedule().getSpec().getTableName()))
-                .filter(table -> TableObserver.poolOf(table).equals(observed.pool()))
+                .filter(table -> Tenancy.of(table).equals(observed.tenancy()))
                 .findFirst();
     }
 }

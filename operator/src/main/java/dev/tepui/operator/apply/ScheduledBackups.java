@@ -6,8 +6,7 @@ import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.operator.desired.ScheduleMembership;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Labels;
-import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.observe.BackupObserver;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedBackup;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -34,8 +33,8 @@ public final class ScheduledBackups {
     private record Entry(String id, Optional<ScheduleMembership> membership) {}
 
     /** Reads the entry of a backup from the Kubernetes API. */
-    public static Optional<ScheduleMembership> find(PoolNames pool, String id, KubernetesClient client) {
-        return Optional.ofNullable(configMap(pool, client).get())
+    public static Optional<ScheduleMembership> find(Tenancy tenancy, String id, KubernetesClient client) {
+        return Optional.ofNullable(configMap(tenancy, client).get())
                 .map(ConfigMap::getData)
                 .map(data -> data.get(id))
                 .map(ScheduleMembership::parse);
@@ -63,14 +62,14 @@ public final class ScheduledBackups {
             return;
         }
         stored.remove(uid);
-        PoolNames pool = BackupObserver.poolOf(backup);
-        Optional<ScheduleMembership> before = find(pool, entry.id(), client);
+        Tenancy tenancy = Tenancy.of(backup);
+        Optional<ScheduleMembership> before = find(tenancy, entry.id(), client);
         try {
             if (before.isEmpty() && entry.membership().isPresent()) {
-                ResourceCreator.tryCreate(empty(pool), client);
+                ResourceCreator.tryCreate(empty(tenancy), client);
             }
             if (!before.equals(entry.membership())) {
-                patch(pool, entry, client);
+                patch(tenancy, entry, client);
             }
             stored.put(uid, entry);
         } catch (KubernetesClientException e) {
@@ -81,31 +80,33 @@ public final class ScheduledBackups {
             }
             LOG.warnf(
                     "cannot record the schedule of a backup namespace=%s name=%s reason=%s",
-                    pool.namespace(), backup.getMetadata().getName(), FailureText.ofRejection(e));
+                    tenancy.namespace(), backup.getMetadata().getName(), FailureText.ofRejection(e));
         }
     }
 
     /** A merge patch of one key does not conflict with the reconciles of other backups. */
-    private static void patch(PoolNames pool, Entry entry, KubernetesClient client) {
+    private static void patch(Tenancy tenancy, Entry entry, KubernetesClient client) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("data")
                 .put(
                         entry.id(),
                         entry.membership().map(ScheduleMembership::text).orElse(null));
-        configMap(pool, client).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+        configMap(tenancy, client).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
     }
 
-    private static ConfigMap empty(PoolNames pool) {
+    private static ConfigMap empty(Tenancy tenancy) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
-                .withNamespace(pool.namespace())
-                .withName(pool.scheduledBackups())
-                .withLabels(Labels.ofPool(pool))
+                .withNamespace(tenancy.namespace())
+                .withName(tenancy.pool().scheduledBackups())
+                .withLabels(Labels.ofPool(tenancy.pool()))
                 .endMetadata()
                 .build();
     }
 
-    private static Resource<ConfigMap> configMap(PoolNames pool, KubernetesClient client) {
-        return client.configMaps().inNamespace(pool.namespace()).withName(pool.scheduledBackups());
+    private static Resource<ConfigMap> configMap(Tenancy tenancy, KubernetesClient client) {
+        return client.configMaps()
+                .inNamespace(tenancy.namespace())
+                .withName(tenancy.pool().scheduledBackups());
     }
 }

@@ -6,14 +6,13 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.operator.desired.TableFromCreateTable;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.TableNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.nodeclient.TableOwner;
-import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.RestorePlan;
 import dev.tepui.operator.plan.TableDeletion;
 import dev.tepui.operator.plan.TablePlan;
@@ -49,6 +48,10 @@ public final class TableApplier {
         return switch (plan) {
             case TablePlan.CreatePool create -> {
                 createPool(create.pool(), client);
+                yield Optional.empty();
+            }
+            case TablePlan.Bind bind -> {
+                SharedPoolBinder.bind(bind.table(), bind.pool(), client);
                 yield Optional.empty();
             }
             case TablePlan.Declare declare -> {
@@ -109,17 +112,16 @@ public final class TableApplier {
     }
 
     /** Creates the Table resource of a held table, as for an SDK's CreateTable. */
-    public static void createResource(PoolNames pool, TableSpec spec, KubernetesClient client) {
+    public static void createResource(Tenancy tenancy, TableSpec spec, KubernetesClient client) {
         String table = spec.getTableName();
         for (String name : List.of(TableNames.resourceName(table), TableNames.resourceNameWithHash(table))) {
-            Table resource = TableFromCreateTable.resource(pool, name, spec);
+            Table resource = TableFromCreateTable.resource(tenancy, name, spec);
             if (ResourceCreator.tryCreate(resource, client)) {
                 LOG.infof("created the resource of a held table table=%s resource=%s", table, name);
                 return;
             }
             Table other = client.resource(resource).get();
-            if (other == null
-                    || table.equals(other.getSpec().getTableName()) && pool.equals(TableObserver.poolOf(other))) {
+            if (other == null || table.equals(other.getSpec().getTableName()) && tenancy.equals(Tenancy.of(other))) {
                 return;
             }
         }

@@ -13,11 +13,10 @@ import dev.tepui.operator.desired.SpecPolicy;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.TableNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.PoolTables;
-import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.FieldOwners;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -120,9 +119,9 @@ public final class TableResources {
     }
 
     private Result tryCreate(ProvisioningRequest origin, TableSpec spec) {
-        PoolNames pool = origin.pool();
+        Tenancy tenancy = origin.tenancy();
         String tableName = spec.getTableName();
-        List<Table> present = all(pool, tableName);
+        List<Table> present = all(tenancy, tableName);
         if (!present.isEmpty()) {
             boolean areTerminating = present.stream().allMatch(Table::isMarkedForDeletion);
             Optional<Result> taken = areTerminating
@@ -134,7 +133,7 @@ public final class TableResources {
         }
         // The plain name may be taken by a table whose name differs in case only.
         for (String name : List.of(TableNames.resourceName(tableName), TableNames.resourceNameWithHash(tableName))) {
-            Table table = TableFromCreateTable.resource(pool, name, spec);
+            Table table = TableFromCreateTable.resource(tenancy, name, spec);
             origin.attempt().ifPresent(known -> known.recordOn(table, origin.fence()));
             Optional<Result> stale = checkStaleness(origin, table);
             if (stale.isPresent()) {
@@ -143,7 +142,7 @@ public final class TableResources {
             if (tryCreateResource(table)) {
                 return new Result.Done();
             }
-            Optional<Table> other = find(pool, tableName);
+            Optional<Table> other = find(tenancy, tableName);
             if (other.isPresent()) {
                 return resultForExisting(other.get(), origin);
             }
@@ -159,7 +158,7 @@ public final class TableResources {
      */
     private Optional<Result> awaitRemoval(ProvisioningRequest origin, List<Table> terminating) {
         String tableName = terminating.getFirst().getSpec().getTableName();
-        NodeResponse<TableState> inPool = pools.table(origin.pool(), tableName);
+        NodeResponse<TableState> inPool = pools.table(origin.tenancy(), tableName);
         if (inPool instanceof NodeResponse.Ok<TableState>) {
             return Optional.of(resultForExisting(terminating.getFirst(), origin));
         }
@@ -202,7 +201,7 @@ public final class TableResources {
             return Optional.empty();
         }
         String tableName = resource.getSpec().getTableName();
-        return switch (pools.checkFence(origin.pool(), tableName, origin.fence())) {
+        return switch (pools.checkFence(origin.tenancy(), tableName, origin.fence())) {
             case NodeResponse.Ok<TableState>(TableState state) -> mismatch(origin, resource, state);
             case NodeResponse.NotFound<TableState> none -> origin.tableId().map(id -> new Result.NotFound());
             case NodeResponse.Unreachable<TableState>(String message) -> unconfirmed(tableName, message);
@@ -242,7 +241,7 @@ public final class TableResources {
 
     private Result tryUpdate(ProvisioningRequest origin, String tableName, JsonNode request) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Optional<Table> found = find(origin.pool(), tableName);
+            Optional<Table> found = find(origin.tenancy(), tableName);
             if (found.isEmpty()) {
                 return new Result.NotFound();
             }
@@ -300,7 +299,7 @@ public final class TableResources {
 
     private Result tryDelete(ProvisioningRequest origin, String tableName) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            List<Table> found = all(origin.pool(), tableName);
+            List<Table> found = all(origin.tenancy(), tableName);
             if (found.isEmpty()) {
                 return new Result.NotFound();
             }
@@ -376,15 +375,15 @@ public final class TableResources {
         }
     }
 
-    private Optional<Table> find(PoolNames pool, String tableName) {
-        return all(pool, tableName).stream().findFirst();
+    private Optional<Table> find(Tenancy tenancy, String tableName) {
+        return all(tenancy, tableName).stream().findFirst();
     }
 
     /** Returns the resources for a table name. The one that owns the table is first; the others are waiting for it. */
-    private List<Table> all(PoolNames pool, String tableName) {
-        return client.resources(Table.class).inNamespace(pool.namespace()).list().getItems().stream()
+    private List<Table> all(Tenancy tenancy, String tableName) {
+        return client.resources(Table.class).inNamespace(tenancy.namespace()).list().getItems().stream()
                 .filter(table -> table.getSpec().getTableName().equals(tableName))
-                .filter(table -> TableObserver.poolOf(table).equals(pool))
+                .filter(table -> Tenancy.of(table).equals(tenancy))
                 .sorted(Comparator.comparing(
                         table -> table.getStatus() == null || table.getStatus().getTableID() == null))
                 .toList();

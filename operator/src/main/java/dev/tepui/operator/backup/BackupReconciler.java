@@ -4,17 +4,21 @@ import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.apply.BackupApplier;
 import dev.tepui.operator.apply.ScheduledBackups;
+import dev.tepui.operator.apply.SharedPoolBinder;
 import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.BackupNames;
 import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.BackupObserver;
+import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.ObservedBackup;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
@@ -69,14 +73,21 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
 
     private final BackupObserver observer;
+    private final ClaimedTables tables;
     private final BackupApplier applier;
     private final StatusApplier statusApplier;
     private final ScheduledBackups scheduled = new ScheduledBackups();
     private final BackupSettings settings;
     private final Clock clock;
 
-    public BackupReconciler(BackupObserver observer, BackupApplier applier, BackupSettings settings, Clock clock) {
+    public BackupReconciler(
+            BackupObserver observer,
+            ClaimedTables tables,
+            BackupApplier applier,
+            BackupSettings settings,
+            Clock clock) {
         this.observer = observer;
+        this.tables = tables;
         this.applier = applier;
         this.statusApplier = new StatusApplier(clock);
         this.settings = settings;
@@ -103,6 +114,12 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
         if (Annotations.isPaused(backup)) {
             statusApplier.write(backup, BackupStatusOf.paused(backup, clock.instant()), context);
             return UpdateControl.noUpdate();
+        }
+        Optional<Table> table = tables.find(
+                        backup.getMetadata().getNamespace(), backup.getSpec().getTableName())
+                .filter(found -> ObservedBackup.arnOf(backup).isEmpty());
+        if (SharedPoolBinder.tryFollow(backup, Tenancy.of(backup), table, context.getClient())) {
+            return UpdateControl.<Backup>noUpdate().rescheduleAfter(IMMEDIATELY);
         }
         ObservedBackup observed = observer.observe(backup, context);
         if (observed.isAvailableInUnreachablePool()) {
@@ -203,6 +220,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
 
     private static ResourceID poolOf(Backup backup) {
         return new ResourceID(
-                BackupObserver.poolOf(backup).name(), backup.getMetadata().getNamespace());
+                BackupObserver.poolOf(backup).name(),
+                BackupObserver.poolOf(backup).namespace());
     }
 }

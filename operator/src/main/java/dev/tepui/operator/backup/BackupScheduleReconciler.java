@@ -5,12 +5,15 @@ import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.crd.v1alpha1.BackupScheduleStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.apply.ScheduleApplier;
+import dev.tepui.operator.apply.SharedPoolBinder;
 import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.desired.VerificationTable;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.BackupObserver;
+import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.ClusterTime;
 import dev.tepui.operator.observe.ObservedSchedule;
 import dev.tepui.operator.observe.RecreatedResources;
@@ -37,6 +40,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jboss.logging.Logger;
 
@@ -58,11 +62,13 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
     private static final Duration REQUEUE_DELAY_MAX = Duration.ofMinutes(10);
 
     private final BackupObserver observer;
+    private final ClaimedTables tables;
     private final StatusApplier statusApplier;
     private final Clock clock;
 
-    public BackupScheduleReconciler(BackupObserver observer, Clock clock) {
+    public BackupScheduleReconciler(BackupObserver observer, ClaimedTables tables, Clock clock) {
         this.observer = observer;
+        this.tables = tables;
         this.statusApplier = new StatusApplier(clock);
         this.clock = clock;
     }
@@ -98,6 +104,11 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
         if (Annotations.isPaused(schedule)) {
             statusApplier.write(schedule, ScheduleStatusOf.paused(observed, now), context);
             return UpdateControl.noUpdate();
+        }
+        Optional<Table> table = tables.find(
+                schedule.getMetadata().getNamespace(), schedule.getSpec().getTableName());
+        if (SharedPoolBinder.tryFollow(schedule, Tenancy.of(schedule), table, context.getClient())) {
+            return UpdateControl.<BackupSchedule>noUpdate().rescheduleAfter(IMMEDIATELY);
         }
         SchedulePlan plan;
         try {

@@ -5,12 +5,13 @@ import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.apply.ResourceCreator;
 import dev.tepui.operator.apply.ScheduledBackups;
+import dev.tepui.operator.apply.TenantCalls;
 import dev.tepui.operator.desired.BackupResource;
 import dev.tepui.operator.desired.ScheduleMembership;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.BackupNames;
 import dev.tepui.operator.naming.Labels;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
@@ -62,10 +63,11 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
     public UpdateControl<StoragePool> reconcile(StoragePool pool, Context<StoragePool> context) {
         boolean goes = pool.getMetadata().getDeletionTimestamp() != null;
         if (!goes && !observer.isManagedByAnotherOperator(pool) && !Annotations.isPaused(pool)) {
-            List<BackupState> backups = observer.all(pool).orElse(List.of());
-            if (!backups.isEmpty()) {
-                createMissingResources(PoolNames.of(pool), backups, context.getClient());
-            }
+            TenantCalls.forEach(
+                    pool,
+                    tenancy -> observer.all(pool, tenancy)
+                            .filter(backups -> !backups.isEmpty())
+                            .ifPresent(backups -> createMissingResources(tenancy, backups, context.getClient())));
         }
         return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
     }
@@ -88,24 +90,25 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
      * Lists the resources after the pool has responded, and bypasses the cache, because a resource exists before its
      * backup does.
      */
-    private static void createMissingResources(PoolNames pool, List<BackupState> backups, KubernetesClient client) {
-        List<Backup> resources = client.resources(Backup.class).inNamespace(pool.namespace()).list().getItems().stream()
-                .filter(backup -> BackupObserver.poolOf(backup).equals(pool))
-                .toList();
+    private static void createMissingResources(Tenancy tenancy, List<BackupState> backups, KubernetesClient client) {
+        List<Backup> resources =
+                client.resources(Backup.class).inNamespace(tenancy.namespace()).list().getItems().stream()
+                        .filter(backup -> Tenancy.of(backup).equals(tenancy))
+                        .toList();
         for (BackupState backup : UnclaimedBackups.among(backups, resources)) {
-            Optional<ScheduleMembership> membership = ScheduledBackups.find(pool, backup.id(), client);
+            Optional<ScheduleMembership> membership = ScheduledBackups.find(tenancy, backup.id(), client);
             boolean created = BackupNames.ofResource(backup.name(), backup.id()).stream()
-                    .map(name -> BackupResource.ofArn(pool, name, backup.arn(), backup.tableName(), backup.name()))
+                    .map(name -> BackupResource.ofArn(tenancy, name, backup.arn(), backup.tableName(), backup.name()))
                     .anyMatch(resource -> {
                         membership.ifPresent(schedule -> schedule.applyTo(resource));
                         return ResourceCreator.tryCreate(resource, client);
                     });
             if (created) {
-                LOG.infof("created the resource of a backup namespace=%s backup=%s", pool.namespace(), backup.arn());
+                LOG.infof("created the resource of a backup namespace=%s backup=%s", tenancy.namespace(), backup.arn());
             } else {
                 LOG.infof(
                         "cannot create the resource of a backup, because its names are taken namespace=%s backup=%s",
-                        pool.namespace(), backup.arn());
+                        tenancy.namespace(), backup.arn());
             }
         }
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The file {@code access.json}, from which members read their client authentication settings. Members ignore unknown
@@ -16,12 +17,18 @@ import java.util.Optional;
  * @param keys the access keys that clients get from Secrets
  * @param sessionKeys the keys from which session credentials are derived; all are valid, and new sessions use the first
  * @param issuers the issuers of ServiceAccount tokens
+ * @param tenantKeys separate, because an earlier release would take them for the owner's keys
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record AccessFile(String authentication, List<Key> keys, List<SessionKey> sessionKeys, List<Issuer> issuers) {
+public record AccessFile(
+        String authentication,
+        List<Key> keys,
+        List<SessionKey> sessionKeys,
+        List<Issuer> issuers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Key> tenantKeys) {
     /** The settings of a pool that has no access file yet. */
-    public static final AccessFile NONE = new AccessFile(null, null, null, null);
+    public static final AccessFile NONE = new AccessFile(null, null, null, null, null);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -30,6 +37,11 @@ public record AccessFile(String authentication, List<Key> keys, List<SessionKey>
         keys = keys == null ? List.of() : List.copyOf(keys);
         sessionKeys = sessionKeys == null ? List.of() : List.copyOf(sessionKeys);
         issuers = issuers == null ? List.of() : List.copyOf(issuers);
+        tenantKeys = tenantKeys == null ? List.of() : List.copyOf(tenantKeys);
+    }
+
+    public List<Key> allKeys() {
+        return Stream.concat(keys.stream(), tenantKeys.stream()).toList();
     }
 
     /**
@@ -39,10 +51,12 @@ public record AccessFile(String authentication, List<Key> keys, List<SessionKey>
      *     permissions
      * @param serviceAccount the name of the ServiceAccount; null for the pool's own key
      * @param source the UID of the Secret that holds the key; used only by the operator
+     * @param account the ID of a tenant's account; null for the owner
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Key(String id, String secret, String namespace, String serviceAccount, String source) {
+    public record Key(
+            String id, String secret, String namespace, String serviceAccount, String source, String account) {
         /** Omits the secret, because this text may be logged. */
         @Override
         public String toString() {

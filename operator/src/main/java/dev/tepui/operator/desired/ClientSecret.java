@@ -62,7 +62,11 @@ public final class ClientSecret {
      * recreated on its volumes.
      */
     public static Secret ofPool(StoragePool pool, Pair pair) {
-        PoolNames names = PoolNames.of(pool);
+        return of(pool, PoolNames.of(pool), pair);
+    }
+
+    /** The Secret with the key of an account, which knows the pool under these names. */
+    public static Secret of(StoragePool pool, PoolNames names, Pair pair) {
         return new SecretBuilder()
                 .withNewMetadata()
                 .withNamespace(names.namespace())

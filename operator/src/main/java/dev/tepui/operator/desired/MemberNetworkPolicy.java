@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPortBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Builds the NetworkPolicy for the members of a pool. The replication port trusts every caller, so only members may
@@ -36,7 +37,10 @@ final class MemberNetworkPolicy {
         return policy(pool, names.networkPolicy(), fromAnywhere(pool, tls), fromMembers(names));
     }
 
-    /** Opens the Lambda Runtime API to the pods of the pool's namespace, which alone can mount the runtime Secrets. */
+    /**
+     * Opens the Lambda Runtime API to the pods of the pool's namespace and of its tenants, which alone can mount the
+     * runtime Secrets.
+     */
     static NetworkPolicy lambda(StoragePool pool) {
         return policy(
                 pool,
@@ -50,6 +54,11 @@ final class MemberNetworkPolicy {
                                         pool.getMetadata().getNamespace())
                                 .endNamespaceSelector()
                                 .build())
+                        .addAllToFrom(Stream.ofNullable(pool.getSpec().getSharing())
+                                .map(sharing -> new NetworkPolicyPeerBuilder()
+                                        .withNamespaceSelector(sharing.namespaceSelector())
+                                        .build())
+                                .toList())
                         .build());
     }
 

@@ -21,7 +21,7 @@ public final class RuntimeSecret {
     public static Secret of(PoolNames pool, Table table, SecretReference reference, String token, Secret existing) {
         return (existing == null ? new SecretBuilder() : new SecretBuilder(existing))
                 .editOrNewMetadata()
-                .withNamespace(pool.namespace())
+                .withNamespace(table.getMetadata().getNamespace())
                 .withName(reference.secret())
                 .addToLabels(Labels.MANAGED_BY, Labels.OPERATOR)
                 .addToLabels(Labels.EXTERNAL_CREDENTIALS, "true")

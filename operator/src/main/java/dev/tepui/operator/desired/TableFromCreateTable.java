@@ -6,11 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.CreateTableShape;
-import dev.tepui.crd.v1alpha1.PoolReference;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.operator.naming.Labels;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.Map;
@@ -64,13 +63,11 @@ public final class TableFromCreateTable {
     }
 
     /** Builds the resource for the pool that received the request. */
-    public static Table resource(PoolNames pool, String resourceName, TableSpec spec) {
-        if (!PoolNames.DEFAULT_POOL.equals(pool.name())) {
-            spec.setPoolRef(new PoolReference(pool.name()));
-        }
+    public static Table resource(Tenancy tenancy, String resourceName, TableSpec spec) {
+        spec.setPoolRef(tenancy.reference());
         Table table = new Table();
         table.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(pool.namespace())
+                .withNamespace(tenancy.namespace())
                 .withName(resourceName)
                 .withLabels(Map.of(Labels.MANAGED_BY, Labels.OPERATOR))
                 .build());

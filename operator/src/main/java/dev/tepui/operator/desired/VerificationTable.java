@@ -9,6 +9,7 @@ import dev.tepui.crd.v1alpha1.RestoreSource;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class VerificationTable {
         spec.setKeySchema(key);
         spec.setAttributeDefinitions(definitions);
         spec.setBillingMode(BillingMode.PAY_PER_REQUEST);
-        spec.setPoolRef(schedule.getSpec().getPoolRef());
+        spec.setPoolRef(Tenancy.of(schedule).reference());
         spec.setRestoreFrom(new RestoreSource(null, null, new LocalReference(backup), null, null, null, null));
         Table table = new Table();
         table.setMetadata(new ObjectMetaBuilder()

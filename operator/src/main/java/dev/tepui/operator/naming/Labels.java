@@ -10,6 +10,8 @@ public final class Labels {
     public static final String OPERATOR = "tepui-operator";
     public static final String POOL = "tepui.dev/pool";
     public static final String ZONE = "tepui.dev/zone";
+    /** On the objects of a shared pool in the namespace of a tenant. */
+    public static final String POOL_NAMESPACE = "tepui.dev/pool-namespace";
     /** On the ConfigMap with which an operator claims a namespace. The chart creates it. */
     public static final String CLAIM = "tepui.dev/claim";
     /** On a Backup: the name of the BackupSchedule that created it. */
@@ -72,5 +74,18 @@ public final class Labels {
         Map<String, String> labels = selectorOfPool(pool);
         labels.put(ZONE, zone);
         return labels;
+    }
+
+    /** Labels of the objects through which a tenant reaches the pool. */
+    public static Map<String, String> ofAlias(PoolNames pool) {
+        return new TreeMap<>(Map.of(MANAGED_BY, OPERATOR, POOL, pool.name(), POOL_NAMESPACE, pool.namespace()));
+    }
+
+    /** Whether an object has the labels {@link #ofAlias}. */
+    public static boolean leadsTo(HasMetadata object, PoolNames pool) {
+        return object.getMetadata()
+                .getLabels()
+                .entrySet()
+                .containsAll(ofAlias(pool).entrySet());
     }
 }

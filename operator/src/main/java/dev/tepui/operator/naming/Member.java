@@ -41,6 +41,8 @@ public record Member(String zone, int cell, String host) {
     /** The first pool version whose zones and members can change. */
     private static final int MEMBER_CHANGES = 14;
 
+    private static final int TENANTS = 14;
+
     public String pod() {
         return podOf(host);
     }
@@ -127,6 +129,11 @@ public record Member(String zone, int cell, String host) {
     /** Whether all members support changes of zones and the replacement of members. */
     public static boolean supportChanges(StoragePool pool) {
         return haveVersion(pool, MEMBER_CHANGES);
+    }
+
+    /** Whether all members support tenants. */
+    public static boolean supportTenants(StoragePool pool) {
+        return haveVersion(pool, TENANTS);
     }
 
     private static boolean haveVersion(StoragePool pool, int since) {

@@ -63,6 +63,11 @@ public record PoolNames(String namespace, String name) {
         return name;
     }
 
+    /** The name of a shared pool in a namespace where its own name is taken. */
+    public String longAlias() {
+        return name + "-" + namespace;
+    }
+
     public String disruptionBudget() {
         return name;
     }

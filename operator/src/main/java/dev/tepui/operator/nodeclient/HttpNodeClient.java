@@ -14,6 +14,7 @@ import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.SweepSettings;
 import dev.tepui.admin.TableState;
+import dev.tepui.admin.TenantEntry;
 import dev.tepui.operator.failure.FailureText;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -48,6 +49,8 @@ public final class HttpNodeClient implements NodeClient {
     private static final Logger LOG = Logger.getLogger(HttpNodeClient.class);
     private static final String RESTORES = "/v1/restores/";
     private static final String BACKUPS = "/v1/backups";
+    private static final String ACCOUNTS = "/v1/accounts";
+    private static final String TENANTS = "/v1/tenants/";
     private static final String FENCES = "/v1/fences";
     private static final String TAKEOVER = "/v1/takeover";
     private static final int OK = 200;
@@ -229,6 +232,25 @@ public final class HttpNodeClient implements NodeClient {
         return put(pool, "/v1/members", members, HttpNodeClient::ignoreBody);
     }
 
+    @Override
+    public NodeResponse<List<TenantEntry.Holding>> accounts(PoolAccess pool) {
+        return firstResponse(
+                pool,
+                host -> request(pool, host, ACCOUNTS).GET().build(),
+                body -> readResponse(body, TenantEntry.Registry.class).accounts());
+    }
+
+    @Override
+    public NodeResponse<Void> putAccount(PoolAccess pool, TenantEntry tenant) {
+        return put(pool, ACCOUNTS, tenant, HttpNodeClient::ignoreBody);
+    }
+
+    @Override
+    public NodeResponse<Void> deleteAccount(PoolAccess pool, String account) {
+        return change(
+                pool, host -> request(pool, host, ACCOUNTS + "/" + account).DELETE(), HttpNodeClient::ignoreBody);
+    }
+
     private <T> NodeResponse<T> put(PoolAccess pool, String path, Object body, Function<byte[], T> parse) {
         return change(pool, host -> request(pool, host, path).PUT(json(body)), parse);
     }
@@ -343,7 +365,7 @@ public final class HttpNodeClient implements NodeClient {
 
     /** The path segment after the API version, without object names. */
     private static String resource(URI uri) {
-        return uri.getPath().split("/")[2];
+        return uri.getPath().split("/")[uri.getPath().startsWith(TENANTS) ? 4 : 2];
     }
 
     private static <T> NodeResponse<T> respond(HttpResponse<byte[]> response, String host, Function<byte[], T> parse) {
@@ -381,7 +403,8 @@ public final class HttpNodeClient implements NodeClient {
      * one's.
      */
     private HttpRequest.Builder request(PoolAccess pool, String host, String path) {
-        HttpRequest.Builder request = requestToMember(pool, host, path);
+        HttpRequest.Builder request = requestToMember(
+                pool, host, pool.tenant() == null ? path : TENANTS + pool.tenant() + path.substring("/v1".length()));
         return pool.poolId() == null ? request : request.header("Tepui-Pool-Id", pool.poolId());
     }
 

@@ -9,6 +9,7 @@ import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.SweepSettings;
 import dev.tepui.admin.TableState;
+import dev.tepui.admin.TenantEntry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -100,4 +101,13 @@ public interface NodeClient {
 
     /** Starts the deletion of a table that the resource owns. */
     NodeResponse<TableState> deleteTable(PoolAccess pool, String name, String resource, boolean discardsWrites);
+
+    /** The accounts of the pool's tenants. */
+    NodeResponse<List<TenantEntry.Holding>> accounts(PoolAccess pool);
+
+    /** Adds or replaces the account of a tenant. */
+    NodeResponse<Void> putAccount(PoolAccess pool, TenantEntry tenant);
+
+    /** Removes an account that has no tables. */
+    NodeResponse<Void> deleteAccount(PoolAccess pool, String account);
 }

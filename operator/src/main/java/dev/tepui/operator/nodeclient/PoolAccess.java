@@ -11,10 +11,17 @@ import java.util.List;
  * @param port the admin port
  * @param token the pool's bearer token
  * @param trusted the members' certificates in PEM, for calls over TLS; null for plaintext calls
+ * @param tenant the UID of the namespace whose account the calls use; null for the owner
  */
-public record PoolAccess(String pool, String poolId, List<String> hosts, int port, String token, String trusted) {
+public record PoolAccess(
+        String pool, String poolId, List<String> hosts, int port, String token, String trusted, String tenant) {
     public PoolAccess {
         hosts = List.copyOf(hosts);
+    }
+
+    /** Creates the details for the owner's account. */
+    public PoolAccess(String pool, String poolId, List<String> hosts, int port, String token, String trusted) {
+        this(pool, poolId, hosts, port, token, trusted, null);
     }
 
     /** Creates the details for plaintext calls. */
@@ -24,7 +31,12 @@ public record PoolAccess(String pool, String poolId, List<String> hosts, int por
 
     /** Returns a copy with different hosts. */
     public PoolAccess to(List<String> others) {
-        return new PoolAccess(pool, poolId, others, port, token, trusted);
+        return new PoolAccess(pool, poolId, others, port, token, trusted, tenant);
+    }
+
+    /** Returns a copy for the account of the namespace with this UID. */
+    public PoolAccess forTenant(String uid) {
+        return new PoolAccess(pool, poolId, hosts, port, token, trusted, uid);
     }
 
     /** Omits the token, because this text may be logged. */

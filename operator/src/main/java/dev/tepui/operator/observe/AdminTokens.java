@@ -6,6 +6,7 @@ import dev.tepui.operator.certificate.TlsSecretData;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -24,6 +25,7 @@ public final class AdminTokens {
     private static final long START_SECONDS = 30;
 
     private volatile Optional<CompletableFuture<Cache<Secret>>> secrets = Optional.empty();
+    private volatile Optional<Cache<StoragePool>> pools = Optional.empty();
 
     /**
      * Called once, by the reconciler that owns the informer. Without leader election, the other reconcilers can run
@@ -33,13 +35,26 @@ public final class AdminTokens {
         secrets = Optional.of(started);
     }
 
+    void readTenantsFrom(Cache<StoragePool> cache) {
+        pools = Optional.of(cache);
+    }
+
+    /** The token with which a pool may act in a namespace; empty unless that is its own or an admitted one. */
+    public Optional<String> of(Tenancy tenancy) {
+        PoolNames pool = tenancy.pool();
+        return of(pool).filter(token -> !tenancy.isTenant()
+                || pools.flatMap(cache -> cache.get(new ResourceID(pool.name(), pool.namespace())))
+                        .filter(tenancy::isAdmittedBy)
+                        .isPresent());
+    }
+
     private Optional<Secret> secret(String name, String namespace) {
         return secrets.flatMap(started ->
                 started.copy().orTimeout(START_SECONDS, TimeUnit.SECONDS).join().get(new ResourceID(name, namespace)));
     }
 
     /** The token of the pool; empty while there is none. */
-    public Optional<String> of(PoolNames pool) {
+    private Optional<String> of(PoolNames pool) {
         return secret(pool.adminSecret(), pool.namespace()).flatMap(AdminTokens::tokenIn);
     }
 
@@ -52,6 +67,15 @@ public final class AdminTokens {
         return of(PoolNames.of(pool))
                 .map(token ->
                         new PoolAccess(pool.getMetadata().getName(), poolId, Member.hosts(pool), port, token, trusted));
+    }
+
+    /** The connection details for a namespace's account; empty unless the pool has admitted the namespace. */
+    Optional<PoolAccess> access(StoragePool pool, Tenancy tenancy) {
+        return access(pool)
+                .filter(found -> tenancy.isAdmittedBy(pool))
+                .map(found -> tenancy.isTenant()
+                        ? found.forTenant(tenancy.statusIn(pool).orElseThrow().namespaceUID())
+                        : found);
     }
 
     /** The certificates that the members present; empty until all members have one. */

@@ -1,7 +1,7 @@
 package dev.tepui.operator.observe;
 
 import dev.tepui.admin.BackupState;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -17,11 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * resource needs only one entry. Thread-safe.
  */
 public final class BackupListCache {
-    private record CachedList(Instant at, NodeResponse<List<BackupState>> answer) {}
+    private record CachedList(String tenant, Instant at, NodeResponse<List<BackupState>> answer) {}
 
     private final NodeClient nodes;
     private final Clock clock;
-    private final Map<PoolNames, CachedList> reads = new ConcurrentHashMap<>();
+    private final Map<Tenancy, CachedList> reads = new ConcurrentHashMap<>();
 
     public BackupListCache(NodeClient nodes, Clock clock) {
         this.nodes = nodes;
@@ -29,15 +30,17 @@ public final class BackupListCache {
     }
 
     /** @param maxAge the maximum age of a cached list; zero to query the pool now */
-    public NodeResponse<List<BackupState>> of(PoolNames pool, PoolAccess access, Duration maxAge) {
-        CachedList known = reads.get(pool);
-        if (known != null && known.at().plus(maxAge).isAfter(clock.instant())) {
+    public NodeResponse<List<BackupState>> of(Tenancy tenancy, PoolAccess access, Duration maxAge) {
+        CachedList known = reads.get(tenancy);
+        if (known != null
+                && Objects.equals(known.tenant(), access.tenant())
+                && known.at().plus(maxAge).isAfter(clock.instant())) {
             return known.answer();
         }
         Instant begin = clock.instant();
         NodeResponse<List<BackupState>> response = nodes.backups(access);
         if (response instanceof NodeResponse.Ok<List<BackupState>>) {
-            reads.put(pool, new CachedList(begin, response));
+            reads.put(tenancy, new CachedList(access.tenant(), begin, response));
         }
         return response;
     }

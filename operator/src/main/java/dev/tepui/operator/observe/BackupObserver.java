@@ -2,10 +2,10 @@ package dev.tepui.operator.observe;
 
 import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
-import dev.tepui.crd.v1alpha1.PoolReference;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -20,6 +20,7 @@ public final class BackupObserver {
     private final AdminTokens tokens;
     private final NamespaceClaims claims;
     private final Duration refresh;
+    private final NamespaceIdentities namespaces = new NamespaceIdentities();
 
     /** @param refresh the maximum age of the cached state of a completed backup */
     public BackupObserver(BackupListCache lists, AdminTokens tokens, NamespaceClaims claims, Duration refresh) {
@@ -36,12 +37,7 @@ public final class BackupObserver {
 
     /** The pool that a Backup names, or the default pool of its namespace. */
     public static PoolNames poolOf(Backup backup) {
-        return pool(backup.getMetadata().getNamespace(), backup.getSpec().getPoolRef());
-    }
-
-    /** @param referenceOrNull null for the default pool */
-    public static PoolNames pool(String namespace, PoolReference referenceOrNull) {
-        return new PoolNames(namespace, referenceOrNull == null ? PoolNames.DEFAULT_POOL : referenceOrNull.name());
+        return Tenancy.of(backup).pool();
     }
 
     public ObservedBackup observe(Backup backup, Context<Backup> context) {
@@ -49,32 +45,33 @@ public final class BackupObserver {
         Optional<StoragePool> pool = context.getSecondaryResourcesAsStream(StoragePool.class)
                 .filter(candidate -> PoolNames.of(candidate).equals(names))
                 .findFirst();
-        Optional<PoolAccess> access = pool.flatMap(tokens::access);
+        Optional<PoolAccess> access = pool.flatMap(found -> tokens.access(found, Tenancy.of(backup)))
+                .filter(found -> namespaces.mayUse(backup, found, context.getClient()));
         boolean cascading = CascadingDeletion.includes(backup, context.getClient());
         Optional<NodeResponse<BackupState>> inPool = access.filter(
                         found -> pool.filter(Member::supportBackups).isPresent() && !cascading)
-                .map(found -> inPool(backup, names, found));
+                .map(found -> inPool(backup, Tenancy.of(backup), found));
         return new ObservedBackup(backup, names, pool, access, inPool, cascading);
     }
 
-    /** All backups of the pool; empty if the pool is unreachable or does not support backups yet. */
-    public Optional<List<BackupState>> all(StoragePool pool) {
-        return tokens.access(pool)
+    /** A namespace's backups in the pool; empty if the pool is unreachable or does not support backups yet. */
+    public Optional<List<BackupState>> all(StoragePool pool, Tenancy tenancy) {
+        return tokens.access(pool, tenancy)
                 .filter(access -> Member.areBootstrapped(pool) && Member.supportBackups(pool))
-                .map(access -> lists.of(PoolNames.of(pool), access, Duration.ZERO))
+                .map(access -> lists.of(tenancy, access, Duration.ZERO))
                 .filter(NodeResponse.Ok.class::isInstance)
                 .map(response -> ((NodeResponse.Ok<List<BackupState>>) response).value());
     }
 
     /** A completed backup no longer changes, so a recently cached list is sufficient. */
-    private NodeResponse<BackupState> inPool(Backup backup, PoolNames names, PoolAccess access) {
+    private NodeResponse<BackupState> inPool(Backup backup, Tenancy tenancy, PoolAccess access) {
         boolean complete = backup.getStatus() != null
                 && BackupState.isCompleted(backup.getStatus().getBackupStatus());
         NodeResponse<BackupState> found =
-                ObservedBackup.find(backup, lists.of(names, access, complete ? refresh : Duration.ZERO));
+                ObservedBackup.find(backup, lists.of(tenancy, access, complete ? refresh : Duration.ZERO));
         // Only a fresh response may establish that a backup is deleted.
         return found instanceof NodeResponse.NotFound<BackupState> && complete
-                ? ObservedBackup.find(backup, lists.of(names, access, Duration.ZERO))
+                ? ObservedBackup.find(backup, lists.of(tenancy, access, Duration.ZERO))
                 : found;
     }
 }

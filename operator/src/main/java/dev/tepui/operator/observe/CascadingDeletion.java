@@ -1,5 +1,7 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -18,6 +20,18 @@ final class CascadingDeletion {
     static boolean includes(HasMetadata resource, KubernetesClient client) {
         return resource.isMarkedForDeletion()
                 && (isNamespaceDeleted(resource, client) || isDefinitionDeleted(resource, client));
+    }
+
+    /**
+     * Like {@link #includes}. A shared pool outlives its tenant's namespace, so the deletion policy applies there. A
+     * protected table is kept, instead of blocking the deletion of the namespace.
+     */
+    static boolean keepsDataOf(Table table, KubernetesClient client) {
+        boolean followsPolicy = Tenancy.of(table).isTenant()
+                && !Boolean.TRUE.equals(table.getSpec().getDeletionProtectionEnabled());
+        return followsPolicy
+                ? table.isMarkedForDeletion() && isDefinitionDeleted(table, client)
+                : includes(table, client);
     }
 
     private static boolean isNamespaceDeleted(HasMetadata resource, KubernetesClient client) {

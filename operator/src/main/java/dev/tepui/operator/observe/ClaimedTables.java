@@ -1,8 +1,8 @@
 package dev.tepui.operator.observe;
 
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.TableNames;
+import dev.tepui.operator.naming.Tenancy;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import java.util.Comparator;
@@ -22,8 +22,7 @@ public final class ClaimedTables {
     public void readFrom(IndexerResourceCache<Table> cache) {
         cache.addIndexer(
                 BY_TABLE,
-                table ->
-                        List.of(key(TableObserver.poolOf(table), table.getSpec().getTableName())));
+                table -> List.of(key(Tenancy.of(table), table.getSpec().getTableName())));
         tables = Optional.of(cache);
     }
 
@@ -33,18 +32,18 @@ public final class ClaimedTables {
      *
      * @return empty until the cache is set
      */
-    public Optional<String> resourceOf(PoolNames pool, String tableName) {
-        return tables.map(cache -> cache.byIndex(BY_TABLE, key(pool, tableName)).stream()
+    public Optional<String> resourceOf(Tenancy tenancy, String tableName) {
+        return tables.map(cache -> cache.byIndex(BY_TABLE, key(tenancy, tableName)).stream()
                 .min(Comparator.comparing((Table table) -> !hasTable(table))
                         .thenComparing(table -> table.getMetadata().getCreationTimestamp()))
                 .map(table -> table.getMetadata().getName())
-                .orElseGet(() -> freeName(cache, pool.namespace(), tableName)));
+                .orElseGet(() -> freeName(cache, tenancy.namespace(), tableName)));
     }
 
     /** Whether a resource names the table; false until the cache is set. */
-    public boolean isClaimed(PoolNames pool, String tableName) {
-        return tables.filter(
-                        cache -> !cache.byIndex(BY_TABLE, key(pool, tableName)).isEmpty())
+    public boolean isClaimed(Tenancy tenancy, String tableName) {
+        return tables.filter(cache ->
+                        !cache.byIndex(BY_TABLE, key(tenancy, tableName)).isEmpty())
                 .isPresent();
     }
 
@@ -67,7 +66,7 @@ public final class ClaimedTables {
         return isTaken ? TableNames.resourceNameWithHash(tableName) : plain;
     }
 
-    private static String key(PoolNames pool, String tableName) {
-        return pool.namespace() + "/" + pool.name() + "/" + tableName;
+    private static String key(Tenancy tenancy, String tableName) {
+        return tenancy.namespace() + "/" + tenancy.poolName() + "/" + tableName;
     }
 }

@@ -5,6 +5,7 @@ import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.SecretReference;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -14,13 +15,14 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceCache;
 import io.javaoperatorsdk.operator.processing.GroupVersionKind;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.SecondaryToPrimaryMapper;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,62 +41,67 @@ public final class CredentialsObserver {
         return secrets(
                 Table.class,
                 context,
-                (table, secret) -> SecretReference.of(table).stream()
-                        .anyMatch(reference -> reference.secret().equals(secret)));
+                secret -> context.getPrimaryCache()
+                        .list(
+                                secret.getMetadata().getNamespace(),
+                                table -> SecretReference.of(table).stream()
+                                        .anyMatch(reference -> reference
+                                                .secret()
+                                                .equals(secret.getMetadata().getName())))
+                        .map(ResourceID::fromResource)
+                        .collect(Collectors.toSet()));
     }
 
-    /** Triggers the pools in the namespace of a changed Secret. */
+    /** Triggers the pools that may use a changed Secret. */
     public static InformerEventSource<GenericKubernetesResource, StoragePool> secretsOfPools(
             EventSourceContext<StoragePool> context) {
-        return secrets(StoragePool.class, context, (pool, secret) -> true);
+        return secrets(StoragePool.class, context, secret -> TenantObserver.poolsFor(secret, context));
     }
 
-    /** Triggers a pool when the references of its Tables change. */
+    /** Triggers a pool when the references of its Tables change, and when a tenant's Table comes or goes. */
     public static InformerEventSource<Table, StoragePool> tablesOfPools(EventSourceContext<StoragePool> context) {
         return new InformerEventSource<>(
                 InformerEventSourceConfiguration.from(Table.class, StoragePool.class)
                         .withSecondaryToPrimaryMapper(table -> Set.of(new ResourceID(
                                 TableObserver.poolOf(table).name(),
-                                table.getMetadata().getNamespace())))
+                                TableObserver.poolOf(table).namespace())))
                         .withPrimaryToSecondaryMapper((StoragePool pool) -> Set.of())
-                        .withOnAddFilter(table -> !SecretReference.of(table).isEmpty())
+                        .withOnAddFilter(table -> !SecretReference.of(table).isEmpty()
+                                || Tenancy.of(table).isTenant())
                         .withOnUpdateFilter(
-                                (now, before) -> !SecretReference.of(now).equals(SecretReference.of(before)))
+                                (now, before) -> !SecretReference.of(now).equals(SecretReference.of(before))
+                                        || !Tenancy.of(now).equals(Tenancy.of(before)))
                         .withOnDeleteFilter((table, stateUnknown) ->
-                                !SecretReference.of(table).isEmpty())
+                                !SecretReference.of(table).isEmpty()
+                                        || Tenancy.of(table).isTenant())
                         .build(),
                 context);
     }
 
     private static <P extends HasMetadata> InformerEventSource<GenericKubernetesResource, P> secrets(
-            Class<P> type, EventSourceContext<P> context, BiPredicate<P, String> needsSecret) {
+            Class<P> type, EventSourceContext<P> context, SecondaryToPrimaryMapper<GenericKubernetesResource> users) {
         return new InformerEventSource<>(
                 InformerEventSourceConfiguration.from(new GroupVersionKind("", "v1", "Secret"), type)
                         .withName(SECRETS)
                         .withLabelSelector(Labels.EXTERNAL_CREDENTIALS + "=true")
-                        .withSecondaryToPrimaryMapper(secret -> context.getPrimaryCache()
-                                .list(
-                                        secret.getMetadata().getNamespace(),
-                                        primary -> needsSecret.test(
-                                                primary, secret.getMetadata().getName()))
-                                .map(ResourceID::fromResource)
-                                .collect(Collectors.toSet()))
-                        // They must not appear among the secondary resources, which are a pool's client keys.
+                        .withSecondaryToPrimaryMapper(users)
                         .withPrimaryToSecondaryMapper((P primary) -> Set.of())
                         .build(),
                 context);
     }
 
-    /** Observes what a pool needs. Requires {@link #secretsOfPools} and {@link #tablesOfPools}. */
-    @SuppressWarnings("unchecked") // an informer is a cache of its type
-    public static ObservedCredentials observe(StoragePool pool, Context<StoragePool> context) {
-        PoolNames names = PoolNames.of(pool);
-        List<Table> tables = tablesOf(
-                names, (ResourceCache<Table>) context.eventSourceRetriever().getEventSourceFor(Table.class));
-        Stream<SecretReference> generated = tables.stream()
-                .flatMap(table -> SecretReference.of(table).stream())
-                .filter(SecretReference::isGenerated);
-        return new ObservedCredentials(tables, secrets(names.namespace(), generated, context));
+    /** Observes what a pool needs for each namespace. Requires {@link #secretsOfPools} and {@link #tablesOfPools}. */
+    public static Function<Tenancy, ObservedCredentials> observe(StoragePool pool, Context<StoragePool> context) {
+        Map<Tenancy, List<Table>> all = TenantObserver.cache(Table.class, context)
+                .list(table -> TableObserver.poolOf(table).equals(PoolNames.of(pool)))
+                .collect(Collectors.groupingBy(Tenancy::of));
+        return tenancy -> {
+            List<Table> tables = all.getOrDefault(tenancy, List.of());
+            Stream<SecretReference> generated = tables.stream()
+                    .flatMap(table -> SecretReference.of(table).stream())
+                    .filter(SecretReference::isGenerated);
+            return new ObservedCredentials(tables, secrets(tenancy.namespace(), generated, context));
+        };
     }
 
     /** Observes what determines the problems of one Table. Requires {@link #secretsOfTables}. */
@@ -103,14 +110,11 @@ public final class CredentialsObserver {
         if (references.isEmpty()) {
             return new ObservedCredentials(List.of(), Map.of());
         }
-        PoolNames pool = TableObserver.poolOf(table);
-        return new ObservedCredentials(
-                tablesOf(pool, context.getPrimaryCache()), secrets(pool.namespace(), references.stream(), context));
-    }
-
-    private static List<Table> tablesOf(PoolNames pool, ResourceCache<Table> cache) {
-        return cache.list(pool.namespace(), table -> TableObserver.poolOf(table).equals(pool))
+        Tenancy tenancy = Tenancy.of(table);
+        List<Table> tables = context.getPrimaryCache()
+                .list(tenancy.namespace(), other -> Tenancy.of(other).equals(tenancy))
                 .toList();
+        return new ObservedCredentials(tables, secrets(tenancy.namespace(), references.stream(), context));
     }
 
     /** @param lookedUp the Secrets to read from the API server unless they are cached, since they may lack the label */

@@ -21,6 +21,9 @@ public record EarlierData(List<DataVolume> volumes, List<String> tables) {
                         .filter(table -> TableObserver.poolOf(table).equals(pool))
                         .filter(table ->
                                 table.getStatus() != null && table.getStatus().getTableID() != null)
+                        // A tool may have removed the annotation of a table in a shared pool.
+                        .filter(table -> table.getStatus().getPool() == null
+                                || !table.getStatus().getPool().contains("/"))
                         .map(table -> table.getMetadata().getName())
                         .sorted()
                         .toList());

@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,9 +13,14 @@ import java.util.Optional;
  * @param settings the Secret that the members mount; empty if it does not exist yet
  * @param credentials the Secrets that hold client keys, or should get one
  * @param issuer the issuer of ServiceAccount tokens; empty if the API server did not report it
+ * @param accounts the account IDs of the tenants, by namespace
  */
 public record ObservedAccess(
-        StoragePool pool, Optional<Secret> settings, List<Secret> credentials, Optional<ObservedIssuer> issuer) {
+        StoragePool pool,
+        Optional<Secret> settings,
+        List<Secret> credentials,
+        Optional<ObservedIssuer> issuer,
+        Map<String, String> accounts) {
     public ObservedAccess {
         credentials = List.copyOf(credentials);
     }
@@ -23,6 +29,6 @@ public record ObservedAccess(
     public ObservedAccess with(Secret made) {
         List<Secret> all = new ArrayList<>(credentials);
         all.add(made);
-        return new ObservedAccess(pool, settings, all, issuer);
+        return new ObservedAccess(pool, settings, all, issuer, accounts);
     }
 }

@@ -4,7 +4,7 @@ import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.crd.v1alpha1.BackupScheduleStatus;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +17,9 @@ import java.util.Optional;
  */
 public record ObservedSchedule(BackupSchedule schedule, List<Backup> backups, Optional<Table> proof) {
     public ObservedSchedule {
-        PoolNames pool = poolOf(schedule);
+
         backups = backups.stream()
-                .filter(backup -> BackupObserver.poolOf(backup).equals(pool))
+                .filter(backup -> Tenancy.of(backup).equals(Tenancy.of(schedule)))
                 .filter(backup -> backup.getSpec()
                         .getTableName()
                         .equals(schedule.getSpec().getTableName()))
@@ -30,13 +30,8 @@ public record ObservedSchedule(BackupSchedule schedule, List<Backup> backups, Op
         return schedule.getMetadata().getName();
     }
 
-    public PoolNames pool() {
-        return poolOf(schedule);
-    }
-
-    private static PoolNames poolOf(BackupSchedule schedule) {
-        return BackupObserver.pool(
-                schedule.getMetadata().getNamespace(), schedule.getSpec().getPoolRef());
+    public Tenancy tenancy() {
+        return Tenancy.of(schedule);
     }
 
     /** The previously written status; an empty status if there is none. */

@@ -9,6 +9,7 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.naming.ZoneSelectors;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -36,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Observes the state of a pool: its objects from the informer caches, and its members through their admin API. */
 public final class PoolObserver {
@@ -59,8 +61,14 @@ public final class PoolObserver {
     }
 
     /** Called once, by the reconciler that owns the informer of the operator's Secrets. */
-    public void readTokensFrom(CompletableFuture<Cache<Secret>> secrets) {
+    public void readTokensFrom(CompletableFuture<Cache<Secret>> secrets, Cache<StoragePool> pools) {
         tokens.readFrom(secrets);
+        tokens.readTenantsFrom(pools);
+    }
+
+    /** How to reach a pool's members; empty while it has no token. */
+    public Optional<PoolAccess> access(StoragePool pool) {
+        return tokens.access(pool);
     }
 
     /** Whether another operator manages the pool. */
@@ -196,8 +204,7 @@ public final class PoolObserver {
     }
 
     /**
-     * Observes what still blocks the deletion of a pool. It reads the Tables from the API server, because this rare
-     * case does not justify a cache of all Tables.
+     * Observes what still blocks the deletion of a pool. A namespace that the pool has not admitted cannot block it.
      */
     public ObservedPoolDeletion observeDeletion(
             StoragePool pool, Context<StoragePool> context, KubernetesClient client) {
@@ -205,11 +212,16 @@ public final class PoolObserver {
         if (CascadingDeletion.includes(pool, client)) {
             return new ObservedPoolDeletion(pool, List.of(), Optional.empty(), true);
         }
-        List<String> resources = client.resources(Table.class).inNamespace(names.namespace()).list().getItems().stream()
+        Stream<String> own = client.resources(Table.class).inNamespace(names.namespace()).list().getItems().stream()
                 .filter(table -> TableObserver.poolOf(table).equals(names))
-                .map(table -> table.getMetadata().getName())
-                .sorted()
-                .toList();
+                .map(table -> table.getMetadata().getName());
+        Stream<String> ofTenants = TenantObserver.cache(Table.class, context)
+                .list(table -> TableObserver.poolOf(table).equals(names))
+                .filter(table ->
+                        Tenancy.of(table).isTenant() && Tenancy.of(table).isAdmittedBy(pool))
+                .map(table -> table.getMetadata().getNamespace() + "/"
+                        + table.getMetadata().getName());
+        List<String> resources = Stream.concat(own, ofTenants).sorted().toList();
         int readyPods = context.getSecondaryResourcesAsStream(StatefulSet.class)
                 .map(StatefulSet::getStatus)
                 .filter(status -> status != null && status.getReadyReplicas() != null)

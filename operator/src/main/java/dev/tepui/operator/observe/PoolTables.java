@@ -3,6 +3,7 @@ package dev.tepui.operator.observe;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -13,22 +14,23 @@ import java.util.function.Function;
 /** Looks up tables in a pool for provisioning requests. Reads from the API server, because these requests are rare. */
 public record PoolTables(KubernetesClient client, NodeClient nodes, AdminTokens tokens) {
     /** See {@link NodeClient#table}. */
-    public NodeResponse<TableState> table(PoolNames pool, String tableName) {
-        return ask(pool, access -> nodes.table(access, tableName));
+    public NodeResponse<TableState> table(Tenancy tenancy, String tableName) {
+        return ask(tenancy, access -> nodes.table(access, tableName));
     }
 
     /** See {@link NodeClient#checkFence}. */
-    public NodeResponse<TableState> checkFence(PoolNames pool, String tableName, Optional<String> fence) {
-        return ask(pool, access -> nodes.checkFence(access, tableName, fence));
+    public NodeResponse<TableState> checkFence(Tenancy tenancy, String tableName, Optional<String> fence) {
+        return ask(tenancy, access -> nodes.checkFence(access, tableName, fence));
     }
 
-    private NodeResponse<TableState> ask(PoolNames names, Function<PoolAccess, NodeResponse<TableState>> call) {
+    private NodeResponse<TableState> ask(Tenancy tenancy, Function<PoolAccess, NodeResponse<TableState>> call) {
+        PoolNames names = tenancy.pool();
         StoragePool pool = client.resources(StoragePool.class)
                 .inNamespace(names.namespace())
                 .withName(names.name())
                 .get();
         return Optional.ofNullable(pool)
-                .flatMap(tokens::access)
+                .flatMap(found -> tokens.access(found, tenancy))
                 .map(call)
                 .orElseGet(() -> new NodeResponse.Unreachable<>("the StoragePool or its admin token does not exist"));
     }

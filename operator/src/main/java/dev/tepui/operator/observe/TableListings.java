@@ -2,7 +2,7 @@ package dev.tepui.operator.observe;
 
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,7 +28,7 @@ public final class TableListings {
 
     private final Duration refresh;
     private final InstantSource clock;
-    private final Map<PoolNames, Listing> listings = new ConcurrentHashMap<>();
+    private final Map<Tenancy, Listing> listings = new ConcurrentHashMap<>();
     private final Map<String, Settled> settledByUid = new ConcurrentHashMap<>();
 
     /** Both the lists and the Tables are refreshed at the given interval. */
@@ -38,9 +38,9 @@ public final class TableListings {
     }
 
     /** Replaces a pool's list with one that was requested at a time. It is empty if the pool has not responded. */
-    public void put(PoolNames pool, Instant at, List<TableState> tables) {
+    public void put(Tenancy tenancy, Instant at, List<TableState> tables) {
         listings.put(
-                pool,
+                tenancy,
                 new Listing(at, tables.stream().collect(Collectors.toMap(TableState::name, Function.identity()))));
         listings.values().removeIf(listing -> isOutdated(listing.at()));
         settledByUid.values().removeIf(settled -> isOutdated(settled.endedAt()));
@@ -63,7 +63,7 @@ public final class TableListings {
                         .isBefore(settled.endedAt().plus(refresh.multipliedBy(9).dividedBy(10)))) {
             return Optional.empty();
         }
-        return Optional.ofNullable(listings.get(TableObserver.poolOf(table)))
+        return Optional.ofNullable(listings.get(Tenancy.of(table)))
                 .filter(listing -> !listing.at().isBefore(settled.readAt()) && !isOutdated(listing.at()))
                 .flatMap(listing -> Optional.ofNullable(
                                 listing.tables().get(table.getSpec().getTableName()))

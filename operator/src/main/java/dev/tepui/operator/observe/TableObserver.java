@@ -8,6 +8,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -27,6 +28,7 @@ public final class TableObserver {
     private final ResourceRename renaming;
     private final boolean zonesAreKnown;
     private final EarlierDataObserver earlierData;
+    private final NamespaceIdentities namespaces = new NamespaceIdentities();
 
     /**
      * @param zonesAreKnown whether the zones of default pools are configured, so that the cluster's zones need not be
@@ -54,26 +56,26 @@ public final class TableObserver {
 
     /** The pool that a Table names, or the default pool of its namespace. */
     public static PoolNames poolOf(Table table) {
-        String name = table.getSpec().getPoolRef() == null
-                ? PoolNames.DEFAULT_POOL
-                : table.getSpec().getPoolRef().name();
-        return new PoolNames(table.getMetadata().getNamespace(), name);
+        return Tenancy.of(table).pool();
     }
 
     /** Asks the pool for the table's state, unless that is {@code listed}. */
     public ObservedTable observe(Table table, Optional<TableState> listed, Context<Table> context) {
-        PoolNames names = poolOf(table);
+        Tenancy tenancy = Tenancy.of(table);
+        PoolNames names = tenancy.pool();
         Optional<StoragePool> pool = context.getSecondaryResourcesAsStream(StoragePool.class)
                 .filter(candidate -> PoolNames.of(candidate).equals(names))
                 .findFirst();
-        Optional<PoolAccess> access = pool.flatMap(tokens::access);
-        boolean cascading = CascadingDeletion.includes(table, context.getClient());
+        Optional<PoolAccess> access = pool.flatMap(found -> tokens.access(found, tenancy))
+                .filter(found -> namespaces.mayUse(table, found, context.getClient()));
+        boolean cascading = CascadingDeletion.keepsDataOf(table, context.getClient());
         // Members that are being stopped respond late or never, and their response is not needed.
         Optional<NodeResponse<TableState>> inPool = access.filter(
                         found -> pool.filter(Member::areBootstrapped).isPresent() && !cascading)
                 .map(found -> listed.<NodeResponse<TableState>>map(NodeResponse.Ok::new)
                         .orElseGet(() -> nodes.table(found, table.getSpec().getTableName())));
-        boolean defaultPoolMissing = pool.isEmpty() && PoolNames.DEFAULT_POOL.equals(names.name());
+        boolean defaultPoolMissing =
+                pool.isEmpty() && !tenancy.isTenant() && PoolNames.DEFAULT_POOL.equals(names.name());
         EarlierData earlier = defaultPoolMissing && !table.isMarkedForDeletion()
                 ? earlierData.observe(names, context.getPrimaryCache().list(names.namespace()), context.getClient())
                 : EarlierData.NONE;
@@ -82,20 +84,23 @@ public final class TableObserver {
                 : ClusterTopology.NOT_READ;
         ConflictingTables namesakes = conflictingTables(table, inPool, context);
         Optional<RestoreOrigin> origin = inPool.flatMap(response -> RestoreOrigin.of(
-                table, response, new LiveSources(names.namespace(), context.getClient(), nodes, access.orElseThrow())));
+                table,
+                response,
+                new LiveSources(tenancy.namespace(), context.getClient(), nodes, access.orElseThrow())));
         return new ObservedTable(
                 table, names, pool, access, inPool, namesakes, cascading, earlier, topology, origin, Map.of());
     }
 
     /** How to reach a pool's members; empty while it has no token. */
-    public Optional<PoolAccess> access(StoragePool pool) {
-        return tokens.access(pool);
+    public Optional<PoolAccess> access(StoragePool pool, Tenancy tenancy) {
+        return tokens.access(pool, tenancy);
     }
 
-    /** The tables of a pool; none while it does not respond. */
-    public List<TableState> tables(StoragePool pool) {
+    /** A namespace's tables in a pool; none while it does not respond. */
+    public List<TableState> tables(StoragePool pool, Tenancy tenancy) {
         return Member.areBootstrapped(pool)
-                        && access(pool).map(nodes::tables).orElse(null) instanceof NodeResponse.Ok<List<TableState>> ok
+                        && access(pool, tenancy).map(nodes::tables).orElse(null)
+                                instanceof NodeResponse.Ok<List<TableState>> ok
                 ? ok.value()
                 : List.of();
     }

@@ -48,14 +48,15 @@ public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyPro
                         second,
                         random)
                 : SessionKeys.of(known.sessionKeys(), settings.flatMap(AccessSecret::sessionKeysSince), second, random);
-        ClientKeys clients = ClientKeys.of(observed.pool(), observed.credentials(), known.keys(), random);
+        ClientKeys clients = ClientKeys.of(observed, known.allKeys(), random);
         AccessFile file = new AccessFile(
                 authentication(observed.pool()),
-                clients.keys(),
+                clients.keys().stream().filter(key -> key.account() == null).toList(),
                 sessions.keys(),
                 observed.issuer()
                         .map(reported -> List.of(new AccessFile.Issuer(reported.issuer(), AUDIENCE, reported.keys())))
-                        .orElse(known.issuers()));
+                        .orElse(known.issuers()),
+                clients.keys().stream().filter(key -> key.account() != null).toList());
         return new AccessPlan(
                 clients.filled(), AccessSecret.of(observed.pool(), file, sessions.since()), clients.problems());
     }

@@ -4,6 +4,7 @@ import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.ObservedBackup;
@@ -31,7 +32,9 @@ public sealed interface BackupDeletion {
             return new Retain("The backup " + observed.backup().getSpec().getBackupName()
                     + " remains in the pool because deletion-policy is retain.");
         }
-        if (observed.pool().isEmpty() || isKnownAsDeleted(observed.backup())) {
+        if (observed.pool().isEmpty()
+                || TenantAdmission.isDenied(Tenancy.of(observed.backup()), observed.pool())
+                || isKnownAsDeleted(observed.backup())) {
             return new Gone();
         }
         if (observed.inPool().isEmpty()) {

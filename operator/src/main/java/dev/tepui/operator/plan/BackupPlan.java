@@ -6,9 +6,11 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.ObservedBackup;
+import java.util.Optional;
 
 /**
  * The plan for a Backup resource. A backup is created only once: a completed backup that disappears is never recreated,
@@ -32,6 +34,11 @@ public sealed interface BackupPlan {
 
     static BackupPlan of(ObservedBackup observed) {
         String pool = observed.poolNames().name();
+        Optional<TablePlan.Wait> obstacle =
+                TenantAdmission.obstacle(Tenancy.of(observed.backup()), observed.pool(), observed.access());
+        if (obstacle.isPresent()) {
+            return new Wait(obstacle.get().reason(), obstacle.get().message());
+        }
         if (observed.pool().isEmpty()) {
             return new Wait(ConditionReason.POOL_NOT_FOUND, "There is no StoragePool " + pool + " in this namespace.");
         }

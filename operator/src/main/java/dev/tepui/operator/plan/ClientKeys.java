@@ -3,9 +3,11 @@ package dev.tepui.operator.plan;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.desired.AccessFile.Key;
 import dev.tepui.operator.desired.ClientSecret;
+import dev.tepui.operator.observe.ObservedAccess;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,19 +40,32 @@ record ClientKeys(List<Key> keys, List<FilledSecret> filled, List<KeyProblem> pr
     /** The prefix of the key IDs that members assign to sessions. */
     private static final String SESSION_ID_PREFIX = "ASIA";
 
+    /** The keys of all tenants must fit into one Secret. */
+    private static final int TENANT_SECRETS_MAX = 10;
+
     /**
      * @param known the keys that the members currently know
      * @param random generates the given number of random bytes
      */
-    static ClientKeys of(StoragePool pool, List<Secret> secrets, List<Key> known, IntFunction<byte[]> random) {
+    static ClientKeys of(ObservedAccess observed, List<Key> known, IntFunction<byte[]> random) {
+        StoragePool pool = observed.pool();
+        Map<String, Integer> counts = new HashMap<>();
         Map<String, Key> current = new LinkedHashMap<>();
         List<Key> earlier = new ArrayList<>();
         List<FilledSecret> filled = new ArrayList<>();
         List<KeyProblem> problems = new ArrayList<>();
-        for (Secret secret : inOrder(secrets, known)) {
+        for (Secret secret : inOrder(observed.credentials(), known)) {
+            String account = observed.accounts().get(secret.getMetadata().getNamespace());
+            if (account != null && counts.merge(account, 1, Integer::sum) > TENANT_SECRETS_MAX) {
+                problems.add(new KeyProblem(
+                        secret,
+                        "A tenant can have at most " + TENANT_SECRETS_MAX
+                                + " Secrets with access keys. Use ServiceAccount tokens instead."));
+                continue;
+            }
             List<Key> had = known.stream().filter(key -> isFrom(secret, key)).toList();
             try {
-                KeyHolder holder = KeyHolder.of(secret);
+                KeyHolder holder = KeyHolder.of(secret, account);
                 ClientSecret.Pair pair = pairIn(secret).orElseGet(() -> {
                     ClientSecret.Pair given = had.stream()
                             .findFirst()
@@ -92,7 +107,8 @@ record ClientKeys(List<Key> keys, List<FilledSecret> filled, List<KeyProblem> pr
                 .filter(secret -> secret.getMetadata().getDeletionTimestamp() == null)
                 .sorted(order.thenComparing(secret ->
                                 Objects.requireNonNullElse(secret.getMetadata().getCreationTimestamp(), ""))
-                        .thenComparing(secret -> secret.getMetadata().getName()))
+                        .thenComparing(secret -> secret.getMetadata().getName())
+                        .thenComparing(secret -> secret.getMetadata().getNamespace()))
                 .toList();
     }
 
@@ -106,6 +122,7 @@ record ClientKeys(List<Key> keys, List<FilledSecret> filled, List<KeyProblem> pr
 
     private static boolean isSame(Key one, Key other) {
         return one.secret().equals(other.secret())
+                && Objects.equals(one.account(), other.account())
                 && Objects.equals(one.namespace(), other.namespace())
                 && Objects.equals(one.serviceAccount(), other.serviceAccount());
     }
@@ -116,7 +133,8 @@ record ClientKeys(List<Key> keys, List<FilledSecret> filled, List<KeyProblem> pr
                 pair.secret(),
                 holder.namespace(),
                 holder.serviceAccount(),
-                secret.getMetadata().getUid());
+                secret.getMetadata().getUid(),
+                holder.account());
     }
 
     /** The key that a Secret holds; empty when it has none. */

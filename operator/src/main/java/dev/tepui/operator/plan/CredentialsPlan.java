@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.SecretReference;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedCredentials;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
@@ -24,12 +25,14 @@ import java.util.stream.Collectors;
 /**
  * Decides which of the Secrets that a pool's Tables reference are copied to its members. Pure.
  *
- * @param file the content of the members' credentials file; empty if no Secret is copied
+ * @param copied the values of the copied Secrets, by their stored names
  * @param problems the referenced Secrets that are not copied, except runtime Secrets that are yet to be generated
  */
-public record CredentialsPlan(Optional<String> file, List<SecretProblem> problems) {
+public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem> problems) {
     /** Half of the limit of a Secret. The other half is reserved for the access file, which is in the same Secret. */
     static final int FILE_MAX_BYTES = 512 * 1024;
+
+    private static final int TENANT_MAX_BYTES = 32 * 1024;
 
     private static final String LABEL = Labels.EXTERNAL_CREDENTIALS + "=true";
     private static final int EMPTY_FILE_BYTES = "{\"secrets\":{}}".length();
@@ -46,6 +49,10 @@ public record CredentialsPlan(Optional<String> file, List<SecretProblem> problem
                     values.put(key, text);
                 }
             });
+            return of(name, values);
+        }
+
+        static Entry of(String name, ObjectNode values) {
             String json = "\"" + name + "\":" + values + ",";
             return new Entry(name, values, json.getBytes(StandardCharsets.UTF_8).length);
         }
@@ -69,19 +76,46 @@ public record CredentialsPlan(Optional<String> file, List<SecretProblem> problem
         });
         usable.sort(Comparator.comparingInt(Entry::bytes));
         Map<String, ObjectNode> copied = new TreeMap<>();
+        int maxBytes =
+                observed.tables().stream().anyMatch(table -> Tenancy.of(table).isTenant())
+                        ? TENANT_MAX_BYTES
+                        : FILE_MAX_BYTES;
         long bytes = EMPTY_FILE_BYTES;
         for (Entry entry : usable) {
             bytes += entry.bytes();
-            if (bytes <= FILE_MAX_BYTES) {
+            if (bytes <= maxBytes) {
                 copied.put(entry.name(), entry.values());
             } else {
-                problems.add(new SecretProblem(entry.name(), tooLarge(entry)));
+                problems.add(new SecretProblem(entry.name(), tooLarge(entry, maxBytes)));
             }
         }
+        return new CredentialsPlan(copied, List.copyOf(problems));
+    }
+
+    /** Adds the Secrets of the tenants, by account, as far as the file has room. The smallest go first. */
+    public CredentialsPlan withTenants(Map<String, ObservedCredentials> tenants) {
+        List<Entry> entries = new ArrayList<>();
+        tenants.forEach((account, observed) -> of(observed)
+                .copied()
+                .forEach((name, values) -> entries.add(Entry.of(Tenancy.qualify(account, name), values))));
+        entries.sort(Comparator.comparingInt(Entry::bytes));
+        Map<String, ObjectNode> all = new TreeMap<>(copied);
+        long bytes =
+                file().map(text -> text.getBytes(StandardCharsets.UTF_8).length).orElse(EMPTY_FILE_BYTES);
+        for (Entry entry : entries) {
+            bytes += entry.bytes();
+            if (bytes <= FILE_MAX_BYTES) {
+                all.put(entry.name(), entry.values());
+            }
+        }
+        return new CredentialsPlan(all, problems);
+    }
+
+    /** The content of the members' credentials file; empty if no Secret is copied. */
+    public Optional<String> file() {
         ObjectNode file = JsonNodeFactory.instance.objectNode();
         file.putObject("secrets").setAll(copied);
-        return new CredentialsPlan(
-                copied.isEmpty() ? Optional.empty() : Optional.of(file.toString()), List.copyOf(problems));
+        return copied.isEmpty() ? Optional.empty() : Optional.of(file.toString());
     }
 
     /** Returns the problems of the Secrets that one Table references. */
@@ -123,9 +157,9 @@ public record CredentialsPlan(Optional<String> file, List<SecretProblem> problem
                 + " pool uses the same name. Neither can use it until you rename one of them.";
     }
 
-    private static String tooLarge(Entry entry) {
+    private static String tooLarge(Entry entry, int maxBytes) {
         return "The Secret " + entry.name() + " is too large: it needs " + Math.ceilDiv(entry.bytes(), 1024)
-                + " KiB, and all Secrets that the Tables of a pool reference may total " + FILE_MAX_BYTES / 1024
+                + " KiB, and all Secrets that the Tables of a pool reference may total " + maxBytes / 1024
                 + " KiB. Remove unused keys and certificates, or share one Secret between Tables.";
     }
 

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  *
  * @param namespace the ServiceAccount's namespace; null for the pool itself, which has all permissions
  * @param serviceAccount the ServiceAccount's name; null for the pool itself
+ * @param account the ID of a tenant's account; null for the owner
  */
-record KeyHolder(String namespace, String serviceAccount) {
-    private static final KeyHolder POOL = new KeyHolder(null, null);
+record KeyHolder(String namespace, String serviceAccount, String account) {
     private static final String PREFIX = "tepui.dev/";
     private static final Set<String> LABELS = Set.of(Labels.CREDENTIALS, Labels.EXTERNAL_CREDENTIALS);
     private static final Set<String> ANNOTATIONS = Set.of(Annotations.SERVICE_ACCOUNT);
@@ -31,7 +31,7 @@ record KeyHolder(String namespace, String serviceAccount) {
      *
      * @throws IllegalArgumentException with a sentence that describes the problem
      */
-    static KeyHolder of(Secret secret) {
+    static KeyHolder of(Secret secret, String tenantOrNull) {
         ObjectMeta metadata = secret.getMetadata();
         Optional<String> unknown = Stream.concat(
                         unknown("label", metadata.getLabels(), LABELS),
@@ -44,7 +44,7 @@ record KeyHolder(String namespace, String serviceAccount) {
         }
         String account = orNone(metadata.getAnnotations()).get(Annotations.SERVICE_ACCOUNT);
         if (account == null) {
-            return POOL;
+            return new KeyHolder(null, null, tenantOrNull);
         }
         int slash = account.indexOf('/');
         String namespace = slash < 0 ? metadata.getNamespace() : account.substring(0, slash);
@@ -53,7 +53,11 @@ record KeyHolder(String namespace, String serviceAccount) {
             throw new IllegalArgumentException("The annotation " + Annotations.SERVICE_ACCOUNT
                     + " must be the name of a ServiceAccount, or namespace/name, not '" + account + "'.");
         }
-        return new KeyHolder(namespace, name);
+        if (tenantOrNull != null && !namespace.equals(metadata.getNamespace())) {
+            throw new IllegalArgumentException(
+                    "In a shared pool, a key can represent only a ServiceAccount of its own namespace.");
+        }
+        return new KeyHolder(namespace, name, tenantOrNull);
     }
 
     private static Stream<String> unknown(String what, Map<String, String> words, Set<String> known) {

@@ -11,11 +11,13 @@ public record KeyProblem(Secret secret, String message) {
     /** Omits the Secret's data, because this text may be logged. */
     @Override
     public String toString() {
-        return sentence();
+        return sentence("");
     }
 
-    /** The message, preceded by the name of the Secret. */
-    public String sentence() {
-        return "Secret " + secret.getMetadata().getName() + ": " + message;
+    /** The message, preceded by the name of the Secret, and by its namespace unless that is the given one. */
+    public String sentence(String namespace) {
+        String own = secret.getMetadata().getNamespace();
+        return "Secret " + (own.equals(namespace) ? "" : own + "/")
+                + secret.getMetadata().getName() + ": " + message;
     }
 }

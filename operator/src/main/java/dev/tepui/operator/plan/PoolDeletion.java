@@ -1,7 +1,9 @@
 package dev.tepui.operator.plan;
 
 import dev.tepui.admin.TableState;
+import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedPoolDeletion;
 import java.util.List;
@@ -28,6 +30,15 @@ public sealed interface PoolDeletion {
         }
         if (Annotations.retains(observed.pool().getMetadata().getAnnotations())) {
             return new Go();
+        }
+        List<String> tenants = Tenancy.statusesOf(observed.pool()).stream()
+                .filter(tenant -> tenant.tables() != null && tenant.tables() > 0)
+                .map(PoolTenantStatus::namespace)
+                .toList();
+        if (!tenants.isEmpty()) {
+            return new Blocked("The pool holds tables of these namespaces: " + NameList.of(tenants)
+                    + ". Have them deleted, or annotate the pool with"
+                    + " tepui.dev/deletion-policy: retain to stop it and keep its volumes.");
         }
         // If no member is serving, the tables are not in use, and their volumes are kept.
         return observed.catalogue().map(PoolDeletion::byCatalogue).orElseGet(Go::new);

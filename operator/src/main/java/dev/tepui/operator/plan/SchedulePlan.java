@@ -54,7 +54,7 @@ public record SchedulePlan(
         boolean busy = observed.backups().stream().anyMatch(SchedulePlan::isInFlight);
         Optional<Instant> due = busy ? Optional.empty() : times.last(since(observed), now);
         Optional<Backup> begin = due.map(time -> BackupResource.ofSchedule(
-                observed.pool(),
+                observed.tenancy(),
                 BackupNames.scheduled(observed.name(), time),
                 schedule.getSpec().getTableName(),
                 observed.name()));

@@ -6,6 +6,7 @@ import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.ObservedTable;
@@ -71,6 +72,9 @@ public sealed interface TableDeletion {
         }
         if (observed.pool().isEmpty()) {
             return new Gone();
+        }
+        if (TenantAdmission.isDenied(Tenancy.of(observed.table()), observed.pool())) {
+            return new Retain("The pool is not shared with this namespace, so it keeps the table if it has one.");
         }
         if (observed.inPool().isEmpty()) {
             return withoutResponse(observed);

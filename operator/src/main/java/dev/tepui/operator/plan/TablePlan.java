@@ -8,14 +8,18 @@ import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Autoscaling;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
+import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.desired.DefaultPool;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.SharingConsent;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.nodeclient.TableOwner;
+import dev.tepui.operator.observe.DefaultSharedPool;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import java.time.Instant;
@@ -30,6 +34,9 @@ public sealed interface TablePlan {
 
     /** Create the default pool that the table needs. */
     record CreatePool(StoragePool pool) implements TablePlan {}
+
+    /** Record on the Table that it uses a shared pool instead of the default pool. */
+    record Bind(Table table, PoolNames pool) implements TablePlan {}
 
     /** Nothing can be done now. The status keeps the last state that the pool reported, if any. */
     record Wait(ConditionReason reason, String message) implements TablePlan {}
@@ -52,10 +59,17 @@ public sealed interface TablePlan {
      *
      * @param template its spec; empty if the operator must not create default pools
      * @param tablesUntil Tables created after this time wait, because their pool may be applied together with them
+     * @param shared the pool to use instead of creating one
      */
-    record DefaultPools(Optional<StoragePoolSpec> template, Instant tablesUntil) {}
+    record DefaultPools(
+            Optional<StoragePoolSpec> template, Instant tablesUntil, Optional<DefaultSharedPool.Offer> shared) {}
 
     static TablePlan of(ObservedTable observed, EffectiveDefinition effective, DefaultPools defaultPools) {
+        Optional<Wait> obstacle =
+                TenantAdmission.obstacle(Tenancy.of(observed.table()), observed.pool(), observed.access());
+        if (obstacle.isPresent()) {
+            return obstacle.get();
+        }
         if (observed.pool().isEmpty()) {
             return withoutPool(observed, defaultPools);
         }
@@ -87,7 +101,7 @@ public sealed interface TablePlan {
             return new Wait(
                     ConditionReason.POOL_NOT_FOUND, "There is no StoragePool " + names.name() + " in this namespace.");
         }
-        if (defaultPools.template().isEmpty()) {
+        if (defaultPools.template().isEmpty() && defaultPools.shared().isEmpty()) {
             return new Wait(
                     ConditionReason.POOL_NOT_FOUND,
                     "There is no StoragePool " + names.name()
@@ -97,6 +111,10 @@ public sealed interface TablePlan {
             return new Wait(ConditionReason.EARLIER_DATA_FOUND, PoolHold.ofDefaultPool(observed.earlierData()));
         }
         Instant created = Instant.parse(observed.table().getMetadata().getCreationTimestamp());
+        if (defaultPools.shared().isPresent()) {
+            return useSharedPool(
+                    observed.table(), defaultPools.shared().get(), created.isAfter(defaultPools.tablesUntil()));
+        }
         if (created.isAfter(defaultPools.tablesUntil())) {
             return new Wait(
                     ConditionReason.POOL_NOT_FOUND,
@@ -108,6 +126,20 @@ public sealed interface TablePlan {
                 defaultPools.template().get(),
                 observed.topology().zones(),
                 observed.topology().nodes()));
+    }
+
+    private static TablePlan useSharedPool(Table table, DefaultSharedPool.Offer offer, boolean mayGetOwnPool) {
+        if (!offer.hasConsent()) {
+            return new Wait(
+                    ConditionReason.POOL_NOT_SHARED,
+                    SharingConsent.missing(offer.tenancy())
+                            + " To use a pool of your own, apply a StoragePool named default.");
+        }
+        return mayGetOwnPool
+                ? new Wait(
+                        ConditionReason.CREATING,
+                        "The table will use the shared pool " + offer.tenancy().poolName() + ".")
+                : new Bind(table, offer.tenancy().pool());
     }
 
     private static TablePlan create(ObservedTable observed, PoolAccess access, EffectiveDefinition effective) {

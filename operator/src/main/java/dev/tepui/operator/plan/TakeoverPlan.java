@@ -32,7 +32,7 @@ public record TakeoverPlan(List<String> lostPools, List<String> skip, List<Table
      */
     private static final Duration MANIFEST_GRACE = Duration.ofSeconds(30);
 
-    /** @param resources all Tables of the pool's namespace */
+    /** @param resources all Tables of the namespace that {@code state} is about */
     public static TakeoverPlan of(StoragePool pool, RecoveryState state, List<Table> resources, Instant now) {
         Set<String> claimed = resources.stream()
                 .filter(table -> TableObserver.poolOf(table).equals(PoolNames.of(pool)))

@@ -156,6 +156,9 @@ public record TlsPlan(Optional<MemberTls> members, Optional<MemberTls.Step> step
                 service + ".svc" + PoolNames.CLUSTER_DOMAIN,
                 "localhost"));
         all.add("127.0.0.1");
+        if (pool.getSpec().getSharing() != null) {
+            all.addAll(List.of(PoolNames.DEFAULT_POOL, names.longAlias()));
+        }
         Optional.ofNullable(pool.getSpec().getTls()).map(PoolTls::names).ifPresent(all::addAll);
         return all;
     }

@@ -1,25 +1,28 @@
 package dev.tepui.operator.pool;
 
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.apply.AccessApplier;
 import dev.tepui.operator.apply.FunctionApplier;
 import dev.tepui.operator.apply.PoolApplier;
 import dev.tepui.operator.failure.ExplainedException;
-import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
+import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.AccessObserver;
+import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.plan.AccessPlan;
 import dev.tepui.operator.plan.CredentialsPlan;
 import dev.tepui.operator.status.AccessOutcome;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.processing.GroupVersionKind;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reconciles client authentication for a pool: the clients' access keys and the file that gives them to the members. It
@@ -35,13 +38,20 @@ public final class ClientAccess {
     private final AccessObserver observer;
     private final AccessApplier applier;
     private final FunctionApplier functions;
+    private final Sharing sharing;
     private final String defaultAuthentication;
 
     /** @param ofNewPools the default {@code spec.authentication} for new pools */
-    public ClientAccess(AccessObserver observer, AccessApplier applier, FunctionApplier functions, String ofNewPools) {
+    public ClientAccess(
+            AccessObserver observer,
+            AccessApplier applier,
+            FunctionApplier functions,
+            Sharing sharing,
+            String ofNewPools) {
         this.observer = observer;
         this.applier = applier;
         this.functions = functions;
+        this.sharing = sharing;
         this.defaultAuthentication = ofNewPools;
     }
 
@@ -58,27 +68,53 @@ public final class ClientAccess {
         return authentication.isPresent();
     }
 
+    /**
+     * The result of {@link #settle}.
+     *
+     * @param tenants the pool's {@code status.tenants}; null if it has none
+     */
+    record Settled(
+            AccessOutcome access,
+            List<PoolTenantStatus> tenants,
+            boolean areTenantsConfirmed,
+            boolean hasFunctionSinks) {
+        boolean hasPendingTenants() {
+            return tenants != null
+                    && tenants.stream().anyMatch(tenant -> tenant.state() == PoolTenantStatus.State.Pending);
+        }
+    }
+
     /** Must be called before members are started, because they mount the result as a file. */
-    AccessOutcome settle(StoragePool pool, ObservedCredentials external, Context<StoragePool> context) {
-        return applier.apply(observer.observe(pool, context), CredentialsPlan.of(external), context)
-                .with(functions.apply(pool, external, context));
+    Settled settle(
+            StoragePool pool, Optional<PoolAccess> members, List<NodeStatus> statuses, Context<StoragePool> context) {
+        Sharing.Outcome tenants = sharing.settle(pool, members, statuses, context);
+        Function<Tenancy, ObservedCredentials> external = CredentialsObserver.observe(pool, context);
+        ObservedCredentials own = external.apply(Tenancy.ofOwner(PoolNames.of(pool)));
+        Map<String, ObservedCredentials> byAccount = new TreeMap<>();
+        tenants.active().forEach(tenant -> byAccount.put(tenant.account(), external.apply(tenant.tenancy())));
+        List<ObservedCredentials> all =
+                Stream.concat(Stream.of(own), byAccount.values().stream()).toList();
+        AccessOutcome outcome = applier.apply(
+                        observer.observe(pool, tenants.active(), context),
+                        CredentialsPlan.of(own).withTenants(byAccount),
+                        context)
+                .with(functions.apply(pool, all, context));
+        return new Settled(
+                outcome,
+                tenants.statuses().isEmpty() ? null : tenants.statuses(),
+                tenants.isConfirmed(),
+                all.stream().anyMatch(ObservedCredentials::hasFunctionSinks));
+    }
+
+    /** Keeps the tenants of a pool up to date while they block its deletion. Returns its {@code status.tenants}. */
+    List<PoolTenantStatus> settleTenants(StoragePool pool, Optional<PoolAccess> members, Context<StoragePool> context) {
+        return Tenancy.statusesOf(pool).isEmpty()
+                ? null
+                : settle(pool, members, List.of(), context).tenants();
     }
 
     /** Called when a pool is deleted. */
     void retire(StoragePool pool) {
         applier.retire(pool);
-    }
-
-    /** Watches the Secrets with client access keys, regardless of their creator. A label names the pool. */
-    static InformerEventSource<GenericKubernetesResource, StoragePool> credentials(
-            EventSourceContext<StoragePool> context) {
-        return new InformerEventSource<>(
-                InformerEventSourceConfiguration.from(new GroupVersionKind("", "v1", "Secret"), StoragePool.class)
-                        .withLabelSelector(Labels.CREDENTIALS)
-                        .withSecondaryToPrimaryMapper(secret -> Set.of(new ResourceID(
-                                secret.getMetadata().getLabels().get(Labels.CREDENTIALS),
-                                secret.getMetadata().getNamespace())))
-                        .build(),
-                context);
     }
 }

@@ -16,11 +16,11 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.AccessObserver;
 import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.KeySecret;
 import dev.tepui.operator.observe.LeadershipTransfers;
 import dev.tepui.operator.observe.ObservedBootstrap;
-import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.RecreatedResources;
@@ -130,7 +130,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
     @Override
     public List<EventSource<?, StoragePool>> prepareEventSources(EventSourceContext<StoragePool> context) {
         CompletableFuture<Cache<Secret>> secrets = new CompletableFuture<>();
-        observer.readTokensFrom(secrets);
+        observer.readTokensFrom(secrets, context.getPrimaryCache());
         return List.of(
                 new InformerEventSource<>(ownedObjects(Secret.class), context) {
                     @Override
@@ -139,7 +139,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                         secrets.complete(this);
                     }
                 },
-                ClientAccess.credentials(context),
+                AccessObserver.clientSecrets(context),
                 CredentialsObserver.secretsOfPools(context),
                 CredentialsObserver.tablesOfPools(context),
                 owned(ConfigMap.class, context),
@@ -184,15 +184,15 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         DesiredTls tls = certificates.apply(observed, context);
         List<String> missing = KeySecret.problems(pool, observed.statefulSets().values(), context.getClient());
         DesiredPool desired = DesiredPool.of(pool, settings.defaults(), tls, observed.statefulSets(), missing);
-        ObservedCredentials credentials = CredentialsObserver.observe(pool, context);
-        if (credentials.hasFunctionSinks()) {
+        ClientAccess.Settled clients = access.settle(pool, observed.access(), observed.statuses(), context);
+        if (clients.hasFunctionSinks()) {
             desired = desired.withRuntimeApi(pool);
         }
         PoolPlan plan = PoolPlan.of(observed, desired, clock.instant(), settings.lostVolumeAfter());
-        PoolOutcome outcome = applier.perform(
-                plan, observed, access.settle(pool, credentials, context), regions.apply(pool, context), context);
+        PoolOutcome outcome = applier.perform(plan, observed, clients.access(), regions.apply(pool, context), context);
         boolean transferLeadership = leadershipTransfers.isInFlight(observed);
         StoragePoolStatus status = PoolStatusOf.compute(observed, plan, outcome, transferLeadership, clock.instant());
+        status.setTenants(clients.tenants());
         boolean outdated = statusApplier.write(pool, status, context);
         PoolStatusOf.newProblems(pool, outcome)
                 .forEach(problem -> statusApplier.report(problem.secret(), PoolStatusOf.unusable(problem), context));
@@ -203,7 +203,9 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         }
         return UpdateControl.<StoragePool>noUpdate()
                 .rescheduleAfter(
-                        transferLeadership || hasAdvanced(pool, status) ? WHILE_STARTING : next(pool, tls, status));
+                        transferLeadership || hasAdvanced(pool, status) || clients.hasPendingTenants()
+                                ? WHILE_STARTING
+                                : next(pool, tls.changing() || !clients.areTenantsConfirmed(), status));
     }
 
     /** @return a message about what is being recreated; empty if everything matches the spec */
@@ -233,7 +235,9 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                 yield DeleteControl.defaultDelete();
             }
             case PoolDeletion.Blocked blocked -> {
-                statusApplier.write(pool, PoolStatusOf.blocked(pool, blocked.message(), clock.instant()), context);
+                StoragePoolStatus status = PoolStatusOf.blocked(pool, blocked.message(), clock.instant());
+                status.setTenants(access.settleTenants(pool, observer.access(pool), context));
+                statusApplier.write(pool, status, context);
                 yield DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_TROUBLED.toMillis());
             }
         };
@@ -258,7 +262,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 
-    private Duration next(StoragePool pool, DesiredTls tls, StoragePoolStatus status) {
+    private Duration next(StoragePool pool, boolean isAccessChanging, StoragePoolStatus status) {
         if (Member.areHibernated(pool)) {
             return settings.refresh();
         }
@@ -273,7 +277,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         if (!formed || !scaled) {
             return WHILE_STARTING;
         }
-        boolean serving = !tls.changing()
+        boolean serving = !isAccessChanging
                 && !IntegrityStatusOf.isChanging(status.getIntegrity())
                 && !Conditions.isFalse(status.getConditions(), ConditionType.TABLES_RECOVERED)
                 && Conditions.isTrue(status.getConditions(), ConditionType.READY)

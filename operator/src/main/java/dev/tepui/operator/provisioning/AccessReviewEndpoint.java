@@ -3,6 +3,7 @@ package dev.tepui.operator.provisioning;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.AdminTokens;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.RoleReviews;
@@ -53,13 +54,16 @@ public class AccessReviewEndpoint {
     @POST
     public Response ask(
             @HeaderParam(HttpHeaders.AUTHORIZATION) String authorization,
+            @HeaderParam(MemberRequest.TENANT) String tenant,
             @PathParam("namespace") String namespace,
             @PathParam("pool") String pool,
             String request) {
         PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isAuthenticated(names, authorization, tokens)) {
+        Tenancy tenancy = MemberRequest.tenancy(names, tenant);
+        if (!MemberRequest.isAuthenticated(tenancy, authorization, tokens)) {
             return MemberRequest.unauthorized();
         }
+
         Subject subject;
         List<ResourceAttributes> questions = new ArrayList<>();
         try {
@@ -71,7 +75,7 @@ public class AccessReviewEndpoint {
                         "The request contains more than " + QUESTIONS_MAX + " access reviews.");
             }
             for (JsonNode question : asked) {
-                Optional<ResourceAttributes> wanted = resourceAttributes(names, question);
+                Optional<ResourceAttributes> wanted = resourceAttributes(tenancy, question);
                 if (wanted.isEmpty()) {
                     return ReviewQueue.unavailable("The operator has not loaded all Tables yet.");
                 }
@@ -83,7 +87,7 @@ public class AccessReviewEndpoint {
         return queue.respond(
                 names,
                 () -> questions.stream()
-                        .map(question -> reviews.isAllowed(subject, namespace, question))
+                        .map(question -> reviews.isAllowed(subject, tenancy.namespace(), question))
                         .toList());
     }
 
@@ -96,15 +100,15 @@ public class AccessReviewEndpoint {
     }
 
     /** Empty while the table's resource is unknown. */
-    private Optional<ResourceAttributes> resourceAttributes(PoolNames pool, JsonNode question) {
+    private Optional<ResourceAttributes> resourceAttributes(Tenancy tenancy, JsonNode question) {
         ResourceAttributesBuilder wanted = new ResourceAttributesBuilder()
-                .withNamespace(pool.namespace())
+                .withNamespace(tenancy.namespace())
                 .withGroup(GROUP)
                 .withVerb(question.path("verb").asText())
                 .withResource(question.path("resource").asText())
                 .withSubresource(question.path("subresource").asText());
         return question.hasNonNull("table")
-                ? tables.resourceOf(pool, question.get("table").asText())
+                ? tables.resourceOf(tenancy, question.get("table").asText())
                         .map(name -> wanted.withName(name).build())
                 : Optional.of(wanted.build());
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.AdminTokens;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -16,18 +17,25 @@ import java.util.Optional;
 final class MemberRequest {
     static final ObjectMapper JSON = new ObjectMapper();
     static final int UNPROCESSABLE = 422;
+    /** The header with the namespace for which a member acts; absent for the pool's own. */
+    static final String TENANT = "Tepui-Tenant";
+
     private static final String BEARER = "Bearer ";
 
     private MemberRequest() {}
 
     /** Compares in constant time, so that the timing of a rejection reveals nothing about the token. */
-    static boolean isAuthenticated(PoolNames pool, String authorization, AdminTokens tokens) {
-        Optional<String> token = tokens.of(pool);
+    static boolean isAuthenticated(Tenancy tenancy, String authorization, AdminTokens tokens) {
+        Optional<String> token = tokens.of(tenancy);
         if (token.isEmpty() || authorization == null || !authorization.startsWith(BEARER)) {
             return false;
         }
         byte[] shown = authorization.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8);
         return MessageDigest.isEqual(token.get().getBytes(StandardCharsets.UTF_8), shown);
+    }
+
+    static Tenancy tenancy(PoolNames pool, String tenantOrNull) {
+        return tenantOrNull == null ? Tenancy.ofOwner(pool) : new Tenancy(pool, tenantOrNull);
     }
 
     /** Rejects a request whose body is not JSON or fails validation. */

@@ -8,6 +8,7 @@ import dev.tepui.operator.apply.TableResources.Result;
 import dev.tepui.operator.desired.SdkAttempt;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.AdminTokens;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.DELETE;
@@ -24,7 +25,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Receives the CreateTable, UpdateTable and DeleteTable calls that storage nodes forward from SDKs, so that every table
- * has an up-to-date Table resource. A node presents its pool's admin token and can act only for that pool.
+ * has an up-to-date Table resource. A node presents its pool's admin token and can act only for that pool and its
+ * tenants.
  */
 @Singleton
 @Path("/provisioning/v1/namespaces/{namespace}/pools/{pool}/tables")
@@ -46,8 +48,9 @@ public class ProvisioningEndpoint {
             @PathParam("namespace") String namespace,
             @PathParam("pool") String pool,
             String request) {
-        PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isAuthenticated(names, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
+        Tenancy tenancy =
+                MemberRequest.tenancy(new PoolNames(namespace, pool), headers.getHeaderString(MemberRequest.TENANT));
+        if (!MemberRequest.isAuthenticated(tenancy, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
             return MemberRequest.unauthorized();
         }
         TableSpec spec;
@@ -61,8 +64,8 @@ public class ProvisioningEndpoint {
         }
         LOG.infof(
                 "received an SDK request to create a table namespace=%s pool=%s table=%s",
-                namespace, pool, spec.getTableName());
-        return response(tables.create(origin(names, headers), spec), HttpURLConnection.HTTP_CREATED);
+                tenancy.namespace(), tenancy.poolName(), spec.getTableName());
+        return response(tables.create(origin(tenancy, headers), spec), HttpURLConnection.HTTP_CREATED);
     }
 
     /** Takes the fields of an UpdateTable request that should change, and tags; see {@code SpecChange}. */
@@ -74,15 +77,17 @@ public class ProvisioningEndpoint {
             @PathParam("pool") String pool,
             @PathParam("tableName") String tableName,
             String request) {
-        PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isAuthenticated(names, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
+        Tenancy tenancy =
+                MemberRequest.tenancy(new PoolNames(namespace, pool), headers.getHeaderString(MemberRequest.TENANT));
+        if (!MemberRequest.isAuthenticated(tenancy, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
             return MemberRequest.unauthorized();
         }
         LOG.infof(
-                "received an SDK request to update a table namespace=%s pool=%s table=%s", namespace, pool, tableName);
+                "received an SDK request to update a table namespace=%s pool=%s table=%s",
+                tenancy.namespace(), tenancy.poolName(), tableName);
         try {
             return response(
-                    tables.update(origin(names, headers), tableName, MemberRequest.JSON.readTree(request)),
+                    tables.update(origin(tenancy, headers), tableName, MemberRequest.JSON.readTree(request)),
                     HttpURLConnection.HTTP_OK);
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return MemberRequest.invalid(e);
@@ -97,18 +102,20 @@ public class ProvisioningEndpoint {
             @PathParam("namespace") String namespace,
             @PathParam("pool") String pool,
             @PathParam("tableName") String tableName) {
-        PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isAuthenticated(names, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
+        Tenancy tenancy =
+                MemberRequest.tenancy(new PoolNames(namespace, pool), headers.getHeaderString(MemberRequest.TENANT));
+        if (!MemberRequest.isAuthenticated(tenancy, headers.getHeaderString(HttpHeaders.AUTHORIZATION), tokens)) {
             return MemberRequest.unauthorized();
         }
         LOG.infof(
-                "received an SDK request to delete a table namespace=%s pool=%s table=%s", namespace, pool, tableName);
-        return response(tables.delete(origin(names, headers), tableName), HttpURLConnection.HTTP_ACCEPTED);
+                "received an SDK request to delete a table namespace=%s pool=%s table=%s",
+                tenancy.namespace(), tenancy.poolName(), tableName);
+        return response(tables.delete(origin(tenancy, headers), tableName), HttpURLConnection.HTTP_ACCEPTED);
     }
 
-    private static ProvisioningRequest origin(PoolNames pool, HttpHeaders headers) {
+    private static ProvisioningRequest origin(Tenancy tenancy, HttpHeaders headers) {
         return new ProvisioningRequest(
-                pool,
+                tenancy,
                 SdkAttempt.parse(headers.getHeaderString("Tepui-Attempt")),
                 Optional.ofNullable(headers.getHeaderString("Tepui-Fence")),
                 Optional.ofNullable(headers.getHeaderString("Tepui-Table-Id")));

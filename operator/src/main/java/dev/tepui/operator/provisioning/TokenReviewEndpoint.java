@@ -2,6 +2,7 @@ package dev.tepui.operator.provisioning;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.AdminTokens;
 import dev.tepui.operator.observe.RoleReviews;
 import dev.tepui.operator.plan.AccessPlan;
@@ -38,7 +39,7 @@ public class TokenReviewEndpoint {
             @PathParam("pool") String pool,
             String request) {
         PoolNames names = new PoolNames(namespace, pool);
-        if (!MemberRequest.isAuthenticated(names, authorization, tokens)) {
+        if (!MemberRequest.isAuthenticated(Tenancy.ofOwner(names), authorization, tokens)) {
             return MemberRequest.unauthorized();
         }
         String token = tokenIn(request);

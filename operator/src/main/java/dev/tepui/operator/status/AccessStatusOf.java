@@ -92,7 +92,12 @@ final class AccessStatusOf {
             facts.add(Fact.isTrue(
                     ConditionType.CREDENTIALS_INVALID,
                     ConditionReason.SECRET_UNUSABLE,
-                    some(outcome.problems().stream().map(KeyProblem::sentence).toList(), " ")));
+                    some(
+                            outcome.problems().stream()
+                                    .map(problem ->
+                                            problem.sentence(pool.getMetadata().getNamespace()))
+                                    .toList(),
+                            " ")));
         }
         return facts;
     }
@@ -140,13 +145,13 @@ final class AccessStatusOf {
     }
 
     /** The problems with Secrets that the pool's conditions have not reported yet. */
-    static List<KeyProblem> unreportedProblems(List<Condition> before, AccessOutcome outcome) {
+    static List<KeyProblem> unreportedProblems(String namespace, List<Condition> before, AccessOutcome outcome) {
         String reported = Conditions.find(before, ConditionType.CREDENTIALS_INVALID)
                 .map(Condition::getMessage)
                 .orElse("");
         return outcome.problems().stream()
                 .limit(NAMED)
-                .filter(problem -> !reported.contains(problem.sentence()))
+                .filter(problem -> !reported.contains(problem.sentence(namespace)))
                 .toList();
     }
 }

@@ -1,12 +1,12 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.admin.BackupState;
-import dev.tepui.crd.v1alpha1.AckResourceMetadata;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedBackup;
 import dev.tepui.operator.plan.BackupPlan;
@@ -24,7 +24,7 @@ public final class BackupStatusOf {
             ObservedBackup observed, BackupPlan plan, Optional<NodeResponse<BackupState>> begun, Instant now) {
         Backup backup = observed.backup();
         BackupStatus status = copy(backup);
-        status.setPool(observed.poolNames().name());
+        status.setPool(Tenancy.of(observed.backup()).poolName());
         state(plan, begun).ifPresent(state -> describe(status, state, observed));
         if (plan instanceof BackupPlan.Lost || plan instanceof BackupPlan.Dismiss) {
             status.setBackupStatus(BackupState.DELETED);
@@ -140,8 +140,7 @@ public final class BackupStatusOf {
 
     private static void describe(BackupStatus status, BackupState state, ObservedBackup observed) {
         String region = observed.pool().map(pool -> pool.getSpec().getRegion()).orElse("");
-        status.setAckResourceMetadata(
-                new AckResourceMetadata(state.arn(), TableStatusOf.ACCOUNT, TableStatusOf.PARTITION, region));
+        status.setAckResourceMetadata(TableStatusOf.metadata(state.arn(), region));
         status.setBackupStatus(state.status());
         status.setBackupType(state.type());
         status.setBackupCreationDateTime(StatusTimes.text(state.createdAt()));

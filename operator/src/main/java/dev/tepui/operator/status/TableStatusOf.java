@@ -14,6 +14,7 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.plan.TablePlan;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Computes the status of a Table from the observed state and the result of the plan. */
 public final class TableStatusOf {
-    /** A namespace plays the role of an AWS account. All namespaces share one account ID. */
+    /** The account of a pool's own namespace. */
     static final String ACCOUNT = "000000000000";
 
     static final String PARTITION = "aws";
@@ -47,7 +48,10 @@ public final class TableStatusOf {
         Table table = observed.table();
         Optional<TableState> state = state(plan, declared);
         TableStatus status = copy(table);
-        status.setPool(observed.poolNames().name());
+        Tenancy tenancy = Tenancy.of(table);
+        if (observed.pool().isPresent() || status.getTableID() == null || status.getPool() == null) {
+            status.setPool(tenancy.poolName());
+        }
         state.ifPresent(known -> {
             describe(status, known, observed);
             status.setReplicas(ReplicaStatusOf.entries(known, now));
@@ -76,9 +80,12 @@ public final class TableStatusOf {
         MigrationStatusOf.addFacts(facts, table, state);
         unusableSecrets(observed).ifPresent(facts::add);
         observed.pool()
-                .flatMap(pool -> IntegrityFacts.ofTable(pool, observed.tableName()))
+                .flatMap(pool -> IntegrityFacts.ofTable(pool, tenancy.storedName(pool, observed.tableName())))
                 .ifPresent(facts::add);
-        observed.pool().flatMap(HighAvailabilityFact::ofTable).ifPresent(facts::add);
+        observed.pool()
+                .filter(tenancy::isAdmittedBy)
+                .flatMap(HighAvailabilityFact::ofTable)
+                .ifPresent(facts::add);
         List<Advice> all = applicable(advice, table, state);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
         state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);
@@ -248,6 +255,7 @@ public final class TableStatusOf {
                         observed,
                         ConditionReason.POOL_NOT_READY,
                         "A default pool is being created for this namespace.");
+            case TablePlan.Bind bind -> waiting(observed, ConditionReason.CREATING, BEING_CREATED);
             case TablePlan.Wait wait -> waiting(observed, wait.reason(), wait.message());
             case TablePlan.NameInUse taken -> rejected(observed, ConditionReason.NAME_IN_USE, taken.message());
             case TablePlan.Keep keep -> serving(observed, keep.state());
@@ -334,9 +342,20 @@ public final class TableStatusOf {
                 .map(problem -> Fact.isFalse(
                         ConditionType.READY,
                         ConditionReason.POOL_NOT_READY,
-                        "The pool " + observed.poolNames().name() + " is not ready: " + problem.getMessage()))
+                        notReady(Tenancy.of(observed.table()), problem)))
                 .orElseGet(
                         () -> Fact.isTrue(ConditionType.READY, ConditionReason.ACTIVE, "The table serves requests."));
+    }
+
+    /** The pool's message can name the tables of other tenants. */
+    private static String notReady(Tenancy tenancy, Condition problem) {
+        return "The pool " + tenancy.poolName() + " is not ready: "
+                + (tenancy.isTenant() ? problem.getReason() + "." : problem.getMessage());
+    }
+
+    static AckResourceMetadata metadata(String arn, String region) {
+        String[] parts = arn.split(":");
+        return new AckResourceMetadata(arn, parts.length > 4 ? parts[4] : ACCOUNT, PARTITION, region);
     }
 
     private static List<Fact> waiting(ObservedTable observed, ConditionReason reason, String message) {
@@ -397,7 +416,7 @@ public final class TableStatusOf {
         status.setCreationDateTime(
                 Instant.ofEpochSecond((long) state.createdAt()).toString());
         String region = observed.pool().map(pool -> pool.getSpec().getRegion()).orElse("");
-        status.setAckResourceMetadata(new AckResourceMetadata(state.arn(), ACCOUNT, PARTITION, region));
+        status.setAckResourceMetadata(metadata(state.arn(), region));
     }
 
     private static TimeToLiveStatus timeToLive(TableState.TimeToLive stateOrNull) {

@@ -2,8 +2,7 @@ package dev.tepui.operator.status;
 
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.observe.TableObserver;
+import dev.tepui.operator.naming.Tenancy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,9 +15,9 @@ public final class UnclaimedTables {
     private UnclaimedTables() {}
 
     /** Returns the warning for the pool; empty if every table has a resource or is being deleted. */
-    public static Optional<Notice> notice(PoolNames pool, List<TableState> tables, List<Table> resources) {
+    public static Optional<Notice> notice(Tenancy tenancy, List<TableState> tables, List<Table> resources) {
         Set<String> claimed = resources.stream()
-                .filter(table -> TableObserver.poolOf(table).equals(pool))
+                .filter(table -> Tenancy.of(table).equals(tenancy))
                 .map(table -> table.getSpec().getTableName())
                 .collect(Collectors.toSet());
         List<String> names = tables.stream()
@@ -35,8 +34,8 @@ public final class UnclaimedTables {
                 "TableWithoutResource",
                 "Tables have no Table resource: "
                         + names.stream().limit(NAMED_MAX).collect(Collectors.joining(", ")) + more
-                        + ". To manage one again, apply its manifest: kubectl apply -n " + pool.namespace()
-                        + " -f MANIFEST. To delete it, then run: kubectl delete -n " + pool.namespace()
+                        + ". To manage one again, apply its manifest: kubectl apply -n " + tenancy.namespace()
+                        + " -f MANIFEST. To delete it, then run: kubectl delete -n " + tenancy.namespace()
                         + " -f MANIFEST"));
     }
 }

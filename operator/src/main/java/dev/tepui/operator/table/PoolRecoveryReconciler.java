@@ -5,9 +5,10 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.apply.TableApplier;
+import dev.tepui.operator.apply.TenantCalls;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.RecreatedResources;
@@ -59,25 +60,28 @@ public class PoolRecoveryReconciler implements Reconciler<StoragePool> {
             return UpdateControl.noUpdate();
         }
         if (!observer.isManagedByAnotherOperator(pool) && !Annotations.isPaused(pool)) {
-            observer.access(pool).ifPresent(access -> recover(pool, access, context));
+            TenantCalls.forEach(
+                    pool,
+                    tenancy -> observer.access(pool, tenancy)
+                            .ifPresent(access -> recover(pool, tenancy, access, context)));
         }
         return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_RECOVERING);
     }
 
     /** The pool reconciler reports a pool that does not respond. */
-    private void recover(StoragePool pool, PoolAccess access, Context<StoragePool> context) {
-        if (observer.recovery(access) instanceof NodeResponse.Ok<RecoveryState>(RecoveryState state)) {
-            PoolNames names = PoolNames.of(pool);
+    private void recover(StoragePool pool, Tenancy tenancy, PoolAccess access, Context<StoragePool> context) {
+        if (observer.recovery(access) instanceof NodeResponse.Ok<RecoveryState>(RecoveryState state)
+                && (!tenancy.isTenant() || state.heldCount() > 0)) {
             List<Table> resources = context.getClient()
                     .resources(Table.class)
-                    .inNamespace(names.namespace())
+                    .inNamespace(tenancy.namespace())
                     .list()
                     .getItems();
             TakeoverPlan plan = TakeoverPlan.of(pool, state, resources, clock.instant());
             if (plan.changes(state)) {
                 applier.putRecovery(access, plan);
             }
-            plan.create().forEach(spec -> TableApplier.createResource(names, spec, context.getClient()));
+            plan.create().forEach(spec -> TableApplier.createResource(tenancy, spec, context.getClient()));
         }
     }
 }

@@ -20,6 +20,7 @@ import dev.tepui.operator.naming.TableNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.CredentialsObserver;
+import dev.tepui.operator.observe.DefaultSharedPool;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableListings;
@@ -93,6 +94,9 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
 
     private static final Duration JOINING_WITHIN = Duration.ofMinutes(10);
 
+    /** Lets a StoragePool from the same directory of manifests arrive first. */
+    private static final Duration SHARED_POOL_AFTER = Duration.ofSeconds(2);
+
     private static final Duration AT_ONCE = Duration.ofMillis(1);
 
     private final TableObserver observer;
@@ -111,7 +115,11 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
      * @param refresh the interval at which item counts are updated and a table that is missing from the pool is
      *     detected
      */
-    public record Settings(Optional<StoragePoolSpec> defaultPool, Duration defaultPoolAfter, Duration refresh) {}
+    public record Settings(
+            Optional<StoragePoolSpec> defaultPool,
+            Duration defaultPoolAfter,
+            DefaultSharedPool sharedPool,
+            Duration refresh) {}
 
     public TableReconciler(
             TableObserver observer,
@@ -170,9 +178,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         }
         TableSpec spec = DesiredRegions.in(table, globalTables(table, context));
         EffectiveDefinition effective = EffectiveDefinition.of(spec);
-        TablePlan.DefaultPools defaultPools = new TablePlan.DefaultPools(
-                settings.defaultPool(), clock.instant().minus(settings.defaultPoolAfter()));
-        TablePlan plan = TablePlan.of(withHold(observed, spec), effective, defaultPools);
+        TablePlan plan = TablePlan.of(withHold(observed, spec), effective, defaultPools(observed, context));
         if (listed.isPresent() && !(plan instanceof TablePlan.Keep)) {
             // A change needs the current state.
             return UpdateControl.<Table>noUpdate().rescheduleAfter(AT_ONCE);
@@ -190,6 +196,14 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             listings.settle(table, listed.map(TableListings.Listed::at).orElseGet(clock::instant));
         }
         return UpdateControl.<Table>noUpdate().rescheduleAfter(next);
+    }
+
+    private TablePlan.DefaultPools defaultPools(ObservedTable observed, Context<Table> context) {
+        Optional<DefaultSharedPool.Offer> shared = settings.sharedPool().offerFor(observed, context);
+        return new TablePlan.DefaultPools(
+                settings.defaultPool(),
+                clock.instant().minus(shared.isPresent() ? SHARED_POOL_AFTER : settings.defaultPoolAfter()),
+                shared);
     }
 
     private static Map<String, String> secretProblems(Table table, Context<Table> context) {
@@ -357,6 +371,6 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
 
     private static ResourceID poolOf(Table table) {
         return new ResourceID(
-                TableObserver.poolOf(table).name(), table.getMetadata().getNamespace());
+                TableObserver.poolOf(table).name(), TableObserver.poolOf(table).namespace());
     }
 }

@@ -4,9 +4,10 @@ import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.apply.StatusApplier;
+import dev.tepui.operator.apply.TenantCalls;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
-import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableListings;
@@ -67,23 +68,27 @@ public class UnclaimedTablesReconciler implements Reconciler<StoragePool> {
     @Override
     public UpdateControl<StoragePool> reconcile(StoragePool pool, Context<StoragePool> context) {
         if (!pool.isMarkedForDeletion() && !observer.isManagedByAnotherOperator(pool) && !Annotations.isPaused(pool)) {
-            Instant requested = clock.instant();
-            List<TableState> listed = observer.tables(pool);
-            listings.put(PoolNames.of(pool), requested, listed);
-            List<TableState> tables = listed.stream()
-                    .filter(table -> !claimed.isClaimed(PoolNames.of(pool), table.name()))
-                    .toList();
-            // The cache may lag. The resources are read second, because a resource exists before its table.
-            List<Table> resources = tables.isEmpty()
-                    ? List.of()
-                    : context.getClient()
-                            .resources(Table.class)
-                            .inNamespace(pool.getMetadata().getNamespace())
-                            .list()
-                            .getItems();
-            UnclaimedTables.notice(PoolNames.of(pool), tables, resources)
-                    .ifPresent(notice -> statusApplier.report(pool, notice, context));
+            TenantCalls.forEach(pool, tenancy -> list(pool, tenancy, context));
         }
         return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
+    }
+
+    private void list(StoragePool pool, Tenancy tenancy, Context<StoragePool> context) {
+        Instant requested = clock.instant();
+        List<TableState> listed = observer.tables(pool, tenancy);
+        listings.put(tenancy, requested, listed);
+        List<TableState> tables = listed.stream()
+                .filter(table -> !claimed.isClaimed(tenancy, table.name()))
+                .toList();
+        // The cache may lag. The resources are read second, because a resource exists before its table.
+        List<Table> resources = tables.isEmpty()
+                ? List.of()
+                : context.getClient()
+                        .resources(Table.class)
+                        .inNamespace(tenancy.namespace())
+                        .list()
+                        .getItems();
+        UnclaimedTables.notice(tenancy, tables, resources)
+                .ifPresent(notice -> statusApplier.report(pool, notice, context));
     }
 }

@@ -3,6 +3,7 @@ package dev.tepui.operator.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,7 +29,10 @@ class TableResourcesTest {
             try (KubernetesClient client =
                     new KubernetesClientBuilder().withConfig(config).build()) {
                 ProvisioningRequest origin = new ProvisioningRequest(
-                        new PoolNames("shop", "default"), Optional.empty(), Optional.empty(), Optional.empty());
+                        Tenancy.ofOwner(new PoolNames("shop", "default")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
 
                 assertThat(new TableResources(client, null).delete(origin, "orders"))
                         .isEqualTo(new TableResources.Result.Rejected(

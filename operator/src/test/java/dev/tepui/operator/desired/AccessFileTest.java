@@ -27,9 +27,12 @@ class AccessFileTest {
     private static AccessFile file() throws IOException {
         return new AccessFile(
                 "Required",
-                List.of(new Key("AKIA1", "s1", "shop", "orders", "5f0e"), new Key("AKIA2", "s2", null, null, "77aa")),
+                List.of(
+                        new Key("AKIA1", "s1", "shop", "orders", "5f0e", null),
+                        new Key("AKIA2", "s2", null, null, "77aa", null)),
                 List.of(sessionKey(2), sessionKey(1)),
-                List.of(new Issuer("https://kubernetes", "tepui.dev", new ObjectMapper().readTree("{\"keys\":[]}"))));
+                List.of(new Issuer("https://kubernetes", "tepui.dev", new ObjectMapper().readTree("{\"keys\":[]}"))),
+                List.of(new Key("AKIA3", "s3", null, null, "90bc", "111111111111")));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class SdkAttemptTest {
     private static final String OTHER = "00000000-0000-0001-0000-000000000003";
 
     private final Table table =
-            TableFromCreateTable.resource(new PoolNames("shop", "default"), "orders", new TableSpec());
+            TableFromCreateTable.resource(Tenancy.ofOwner(new PoolNames("shop", "default")), "orders", new TableSpec());
 
     private static SdkAttempt attempt(String request, int number) {
         return SdkAttempt.parse(request + "/" + number).orElseThrow();

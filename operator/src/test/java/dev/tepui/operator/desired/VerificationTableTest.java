@@ -15,6 +15,7 @@ class VerificationTableTest {
     void shouldNotMistakeACopyForTheVerificationTable() {
         BackupSchedule schedule = new BackupSchedule();
         schedule.getMetadata().setName("nightly");
+        schedule.getMetadata().setNamespace("shop");
         schedule.setSpec(new BackupScheduleSpec());
         Table original = new Table();
         original.setSpec(new TableSpec());

@@ -7,7 +7,6 @@ import dev.tepui.operator.desired.ClientSecret;
 import dev.tepui.operator.observe.ObservedAccess;
 import dev.tepui.operator.observe.ObservedIssuer;
 import dev.tepui.operator.plan.AccessPlan;
-import dev.tepui.operator.plan.KeyProblem;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;
@@ -39,7 +38,8 @@ class AccessGoldenTest {
         List<Secret> credentials = files.inputs("Secret-", Secret.class);
         ObservedIssuer issuer =
                 new ObservedIssuer("https://kubernetes.default.svc", new ObjectMapper().readTree("{\"keys\": []}"));
-        ObservedAccess observed = new ObservedAccess(pool, Optional.empty(), credentials, Optional.of(issuer));
+        ObservedAccess observed =
+                new ObservedAccess(pool, Optional.empty(), credentials, Optional.of(issuer), Map.of());
         Map<String, Object> outputs = new TreeMap<>();
         if (credentials.isEmpty()) {
             Secret made = ClientSecret.ofPool(pool, ClientSecret.Pair.random(bytes -> random(random, bytes)));
@@ -61,7 +61,9 @@ class AccessGoldenTest {
         if (!plan.problems().isEmpty()) {
             outputs.put(
                     "problems",
-                    plan.problems().stream().map(KeyProblem::sentence).toList());
+                    plan.problems().stream()
+                            .map(problem -> problem.sentence(pool.getMetadata().getNamespace()))
+                            .toList());
         }
         files.check(outputs);
     }

@@ -15,6 +15,7 @@ import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -98,7 +99,7 @@ class TableGoldenTest {
                 files.optionalInput("create-pools", Boolean.class).orElse(true)
                         ? Optional.of(new StoragePoolSpec())
                         : Optional.empty();
-        TablePlan plan = TablePlan.of(observed, effective, new TablePlan.DefaultPools(template, NOW));
+        TablePlan plan = TablePlan.of(observed, effective, new TablePlan.DefaultPools(template, NOW, Optional.empty()));
         Optional<NodeResponse<TableState>> declared = declare(plan, files.optionalInput("answer", ObjectNode.class));
         TableStatus status = TableStatusOf.compute(observed, plan, declared, effective.advice(), NOW);
         outputs.put("plan", plan(plan));
@@ -252,7 +253,7 @@ class TableGoldenTest {
 
     private static void convert(GoldenFiles files) throws Exception {
         ObjectNode request = files.input("request", ObjectNode.class);
-        PoolNames pool = new PoolNames("shop", PoolNames.DEFAULT_POOL);
+        Tenancy pool = Tenancy.ofOwner(new PoolNames("shop", PoolNames.DEFAULT_POOL));
         Table table = TableFromCreateTable.resource(pool, "orders", TableFromCreateTable.spec(request));
         files.check(Map.of("table", table, "request", CreateTableRequest.of(table.getSpec())));
     }

@@ -14,6 +14,7 @@ import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.SweepSettings;
 import dev.tepui.admin.TableState;
 import dev.tepui.admin.TableState.IndexState;
+import dev.tepui.admin.TenantEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -338,5 +339,20 @@ public final class FakeNodeClient implements NodeClient {
     private boolean fails(String call) {
         calls.add(call);
         return failCall.isPresent() && failCall.getAsInt() == calls.size();
+    }
+
+    @Override
+    public NodeResponse<List<TenantEntry.Holding>> accounts(PoolAccess pool) {
+        throw new UnsupportedOperationException("this pool is not shared");
+    }
+
+    @Override
+    public NodeResponse<Void> putAccount(PoolAccess pool, TenantEntry tenant) {
+        throw new UnsupportedOperationException("this pool is not shared");
+    }
+
+    @Override
+    public NodeResponse<Void> deleteAccount(PoolAccess pool, String account) {
+        throw new UnsupportedOperationException("this pool is not shared");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which resource's permissions apply to a table. */
 class ClaimedTablesTest {
-    private static final PoolNames POOL = new PoolNames("shop", "default");
+    private static final Tenancy POOL = Tenancy.ofOwner(new PoolNames("shop", "default"));
 
     private final List<Table> tables = new ArrayList<>();
 
@@ -82,7 +83,7 @@ class ClaimedTablesTest {
         tables.add(table("elsewhere", "Shop.Orders", "other", "2026-12-01T00:00:00Z", "another-id"));
 
         assertThat(claimed().resourceOf(POOL, "Shop.Orders")).contains("orders");
-        assertThat(claimed().resourceOf(new PoolNames("shop", "other"), "Shop.Orders"))
+        assertThat(claimed().resourceOf(Tenancy.ofOwner(new PoolNames("shop", "other")), "Shop.Orders"))
                 .contains("elsewhere");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TableListingsTest {
-    private static final PoolNames POOL = new PoolNames("shop", "default");
+    private static final Tenancy POOL = Tenancy.ofOwner(new PoolNames("shop", "default"));
     private static final Table TABLE = Serialization.unmarshal(
             "metadata: {name: orders, namespace: shop, uid: one}\nspec: {tableName: orders}", Table.class);
     private static final TableState ORDERS = Serialization.unmarshal("name: orders", TableState.class);

@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.desired.AccessFile.Key;
 import dev.tepui.operator.desired.ClientSecret;
+import dev.tepui.operator.observe.ObservedAccess;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -32,7 +34,9 @@ class ClientKeysTest {
     }
 
     private ClientKeys keys(List<Key> known, Secret... secrets) {
-        return ClientKeys.of(pool, List.of(secrets), known, bytes -> {
+        Map<String, String> accounts = Map.of("team-a", "111111111111", "team-b", "222222222222");
+        var observed = new ObservedAccess(pool, Optional.empty(), List.of(secrets), Optional.empty(), accounts);
+        return ClientKeys.of(observed, known, bytes -> {
             byte[] made = new byte[bytes];
             random.nextBytes(made);
             return made;
@@ -73,7 +77,7 @@ class ClientKeysTest {
     }
 
     private static Key key(String id, String secret, String account, String source) {
-        return new Key(id, secret, account == null ? null : "shop", account, "uid-of-" + source);
+        return new Key(id, secret, account == null ? null : "shop", account, "uid-of-" + source, null);
     }
 
     @Test
@@ -88,7 +92,7 @@ class ClientKeysTest {
                 .containsExactly(
                         key("ROOT", LONG, null, "a"),
                         key("SHOP", LONG, "orders", "b"),
-                        new Key("ELSEWHERE", LONG, "web", "front.end", "uid-of-c"));
+                        new Key("ELSEWHERE", LONG, "web", "front.end", "uid-of-c", null));
         assertThat(keys.filled()).isEmpty();
         assertThat(keys.problems()).isEmpty();
     }
@@ -192,5 +196,37 @@ class ClientKeysTest {
         assertThat(keys.problems()).hasSize(1);
         assertThat(keys.keys()).isEmpty();
         assertThat(keys.filled()).isEmpty();
+    }
+
+    private static Secret ofTenant(String namespace, String name, String id) {
+        return secret(name, id, LONG)
+                .edit()
+                .editMetadata()
+                .withNamespace(namespace)
+                .endMetadata()
+                .build();
+    }
+
+    @Test
+    void shouldGiveAKeyOnlyTheAccountOfItsSecret() {
+        Secret own = ofTenant("team-b", "z", "SAME");
+        List<Key> known = keys(List.of(), own).keys();
+
+        ClientKeys keys = keys(known, ofTenant("team-a", "a", "SAME"), own);
+
+        assertThat(keys.keys()).extracting(Key::account).containsExactly("222222222222");
+        assertThat(keys.problems()).hasSize(1);
+    }
+
+    @Test
+    void shouldLimitTheKeysOfATenant() {
+        ClientKeys keys = keys(
+                List.of(),
+                IntStream.range(0, 11)
+                        .mapToObj(n -> ofTenant("team-a", "key-" + n, "KEY" + n))
+                        .toArray(Secret[]::new));
+
+        assertThat(keys.keys()).hasSize(10);
+        assertThat(keys.problems()).hasSize(1);
     }
 }

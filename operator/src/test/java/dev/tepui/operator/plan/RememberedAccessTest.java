@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class RememberedAccessTest {
     }
 
     private AccessPlan plan(StoragePool pool, Optional<RememberedAccess> remembered, Instant now) {
-        ObservedAccess observed = new ObservedAccess(pool, Optional.empty(), List.of(), Optional.empty());
+        ObservedAccess observed = new ObservedAccess(pool, Optional.empty(), List.of(), Optional.empty(), Map.of());
         return AccessPlan.of(observed, remembered, now, count -> {
             byte[] bytes = new byte[count];
             random.nextBytes(bytes);

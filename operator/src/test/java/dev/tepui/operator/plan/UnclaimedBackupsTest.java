@@ -6,11 +6,12 @@ import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.operator.desired.BackupResource;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UnclaimedBackupsTest {
-    private static final PoolNames POOL = new PoolNames("shop", PoolNames.DEFAULT_POOL);
+    private static final Tenancy POOL = Tenancy.ofOwner(new PoolNames("shop", PoolNames.DEFAULT_POOL));
 
     private static BackupState state(String id, String type, String resource) {
         return new BackupState(

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class UnclaimedTablesTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    private static final PoolNames POOL = new PoolNames("shop", "default");
+    private static final Tenancy POOL = Tenancy.ofOwner(new PoolNames("shop", "default"));
 
     private static TableState table(String name, String status) {
         return YAML.unmarshal("{\"name\": \"" + name + "\", \"status\": \"" + status + "\"}", TableState.class);

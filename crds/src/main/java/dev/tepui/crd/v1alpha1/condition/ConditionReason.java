@@ -17,6 +17,8 @@ public enum ConditionReason {
     DELETING("Deleting"),
     /** The StoragePool that the resource refers to does not exist. */
     POOL_NOT_FOUND("PoolNotFound"),
+    /** The pool is in another namespace, and has not admitted this one. */
+    POOL_NOT_SHARED("PoolNotShared"),
     /** The pool is starting, is not ready, or must be upgraded for a feature in the spec. */
     POOL_NOT_READY("PoolNotReady"),
     /** The pool has no quorum, or the operator cannot reach it. In the second case, clients may still be served. */

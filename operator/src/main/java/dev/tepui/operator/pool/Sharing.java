@@ -1,0 +1,64 @@
+package dev.tepui.operator.pool;
+
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.TenantEntry;
+import dev.tepui.crd.v1alpha1.PoolTenantStatus;
+import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.apply.TenantApplier;
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
+import dev.tepui.operator.nodeclient.PoolAccess;
+import dev.tepui.operator.observe.ActiveTenant;
+import dev.tepui.operator.observe.ObservedTenants;
+import dev.tepui.operator.observe.TenantObserver;
+import dev.tepui.operator.plan.PoolAliases;
+import dev.tepui.operator.plan.TenantAdmission;
+import dev.tepui.operator.plan.TenantPlan;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reconciles the tenants of a pool. Called by {@link ClientAccess}. */
+public record Sharing(TenantObserver observer, TenantApplier applier) {
+    /** @param statuses the pool's {@code status.tenants} */
+    record Outcome(List<PoolTenantStatus> statuses, List<ActiveTenant> active, boolean isConfirmed) {}
+
+    /** While the pool does not respond, the last decisions stay, so that no tenant loses its keys. */
+    Outcome settle(
+            StoragePool pool, Optional<PoolAccess> access, List<NodeStatus> members, Context<StoragePool> context) {
+        if (!TenantObserver.mayHaveTenants(pool, context)) {
+            return new Outcome(List.of(), List.of(), true);
+        }
+        Optional<List<TenantEntry.Holding>> accounts = access.filter(
+                        found -> Member.supportTenants(pool) && !Member.areHibernated(pool))
+                .flatMap(observer::accounts);
+        ObservedTenants observed = observer.observe(pool, accounts.orElse(List.of()), context);
+        Optional<TenantPlan> performed = accounts.map(known -> new TenantPlan(observed, known))
+                .filter(plan -> applier.tryPerform(plan, access.orElseThrow()));
+        List<PoolTenantStatus> statuses =
+                new ArrayList<>(performed.map(TenantPlan::statuses).orElse(Tenancy.statusesOf(pool)));
+        List<ActiveTenant> active = new ArrayList<>();
+        statuses.replaceAll(status -> {
+            Namespace namespace = observed.namespaces().get(status.namespace());
+            if (!status.hasAccount()
+                    || !observed.requests().containsKey(status.namespace())
+                    || namespace == null
+                    || !namespace.getMetadata().getUid().equals(status.namespaceUID())) {
+                return status;
+            }
+            active.add(new ActiveTenant(
+                    new Tenancy(PoolNames.of(pool), status.namespace()),
+                    status.accountID(),
+                    PoolAliases.of(observed, status.namespace())));
+            if (namespace.isMarkedForDeletion()) {
+                return status;
+            }
+            String message = applier.publish(pool, active.getLast(), context).orElse(status.message());
+            return TenantAdmission.awaitingKey(status.with(status.state(), message), pool, members);
+        });
+        return new Outcome(statuses, active, performed.isPresent());
+    }
+}
