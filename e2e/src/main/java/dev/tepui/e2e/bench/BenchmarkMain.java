@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  *   <li>{@code flat} compares tables of different sizes;
  *   <li>{@code cells} compares three cells with one;
  *   <li>{@code tables} compares thousands of tables with one;
+ *   <li>{@code tenants} compares hundreds of namespaces on a shared pool with a few;
  *   <li>{@code data} and {@code data-less} compare operations on tables of different sizes;
  *   <li>{@code transactions} compares transactions with single writes;
  *   <li>{@code deliveries} compares writes with and without change consumers;
@@ -77,6 +78,7 @@ public final class BenchmarkMain {
             case ITEMS -> new TableSizeScaling(size).run(targets.tepui(1));
             case CELLS -> CellScaling.run(targets, size);
             case TABLES -> TableCountScaling.run(targets, size);
+            case TENANTS -> TenantCountScaling.run(targets, size);
             case DATA -> new DataSizeScaling().run(targets, size);
             case TRANSACTIONS -> new TransactionCosts(targets, size).run();
             case FRESHNESS -> new Freshness(size).run(targets.tepui(3));

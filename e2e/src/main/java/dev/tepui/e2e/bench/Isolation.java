@@ -77,6 +77,7 @@ final class Isolation {
         scenarios.put("batches", this::batches);
         scenarios.put("expiry", this::expiry);
         scenarios.put("sinks", this::sinks);
+        scenarios.put("tenants", () -> TenantFlood.run(targets, size, report));
         // Last, because the new process is cold.
         scenarios.put("rebuild", this::rebuild);
         List<String> selected = List.of(System.getenv()

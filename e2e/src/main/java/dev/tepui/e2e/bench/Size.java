@@ -44,6 +44,8 @@ record Size(
         CELLS,
         /** Thousands of tables against one. */
         TABLES,
+        /** A shared pool with hundreds of namespaces against one with a few. */
+        TENANTS,
         /** Operations on a large table against the same on a smaller one. */
         DATA,
         /** Transactions against single writes. */
@@ -200,6 +202,12 @@ record Size(
     /** Smoke test of {@link #TABLES}. */
     static final Size TABLES_SMOKE = new Size(Subject.TABLES, NEXT_TO_NOTHING, Duration.ofMillis(500), List.of(20L));
 
+    /** The items stand in for the namespaces. */
+    static final Size TENANTS = new Size(Subject.TENANTS, NEXT_TO_NOTHING, BLINK, List.of(200L));
+
+    /** Smoke test of {@link #TENANTS}. */
+    static final Size TENANTS_SMOKE = new Size(Subject.TENANTS, NEXT_TO_NOTHING, BLINK, List.of(6L));
+
     /** Restart, rebuild, split, move, backup, backfill and restore at increasing table sizes. */
     static final Size DATA = new Size(Subject.DATA, NEXT_TO_NOTHING, BLINK, List.of(1_000_000L, 10_000_000L));
 
@@ -326,6 +334,8 @@ record Size(
             case "cells-smoke" -> CELLS_SMOKE;
             case "tables" -> TABLES;
             case "tables-smoke" -> TABLES_SMOKE;
+            case "tenants" -> TENANTS;
+            case "tenants-smoke" -> TENANTS_SMOKE;
             case "data" -> DATA;
             case "data-less" -> LESS_DATA;
             case "data-smoke" -> DATA_SMOKE;
@@ -351,7 +361,7 @@ record Size(
             default ->
                 throw new IllegalArgumentException(
                         "unknown SIZE " + name + "; use full, smoke, vectors-fewer, data-less, peers-long, variants,"
-                                + " or one of peers, disks, targets, flat, cells, tables, data, transactions,"
+                                + " or one of peers, disks, targets, flat, cells, tables, tenants, data, transactions,"
                                 + " deliveries, sinks, freshness, backups, bulk, security, global, dax, isolation,"
                                 + " vectors and graph, optionally with the suffix -smoke");
         };

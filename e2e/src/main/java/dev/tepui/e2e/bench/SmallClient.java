@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -30,9 +31,16 @@ final class SmallClient {
     record Result(Histogram reads, Histogram writes, long errors, double cpuShare) {}
 
     private final ManagedPool pool;
+    private final UnaryOperator<Workload> signing;
 
     SmallClient(ManagedPool pool) {
+        this(pool, UnaryOperator.identity());
+    }
+
+    /** {@code signing} adapts requests to the form that the pool requires. */
+    SmallClient(ManagedPool pool, UnaryOperator<Workload> signing) {
         this.pool = pool;
+        this.signing = signing;
     }
 
     /** Sends requests to all members for a time. */
@@ -61,11 +69,11 @@ final class SmallClient {
         return Load.paced(CONNECTIONS, duration, perSecond);
     }
 
-    private static LoadGenerator.Result send(
+    private LoadGenerator.Result send(
             List<InetSocketAddress> members, Workload workload, Load load, BooleanSupplier finished)
             throws IOException {
         boolean isLong = load.interval().multipliedBy(load.atMost()).compareTo(CONNECTING.multipliedBy(10)) > 0;
-        return new LoadGenerator(() -> members, workload.countingErrors(), 0)
+        return new LoadGenerator(() -> members, signing.apply(workload.countingErrors()), 0)
                 .recordingAfter(isLong ? CONNECTING : Duration.ZERO)
                 .runUntil(load, finished);
     }

@@ -1,5 +1,7 @@
 package dev.tepui.e2e.bench;
 
+import dev.tepui.e2e.cluster.LocalCluster;
+import dev.tepui.e2e.cluster.LocalClusterOptions;
 import dev.tepui.e2e.kafka.KafkaBroker;
 import dev.tepui.e2e.pool.JoinedPools;
 import dev.tepui.e2e.pool.StandalonePool;
@@ -172,6 +174,19 @@ final class Targets implements AutoCloseable {
     /** Like {@link #sinkPool}, with one group, of the first of the {@link #variants} if there is one. */
     ManagedPool managedPool(String name, Map<String, String> settings) {
         return managedPool(name, 3, this::memberOptions, settings);
+    }
+
+    /** Returns a new directory for data and logs. */
+    Path newDirectory(String name) throws IOException {
+        return Files.createDirectories(work.resolve(name));
+    }
+
+    /** A local cluster whose members and operator have the shipped defaults, apart from these settings. */
+    LocalCluster cluster(Map<String, String> operatorSettings) throws IOException {
+        return LocalCluster.start(
+                LocalClusterOptions.product(newDirectory("cluster"), project, memberOptions(project)),
+                Duration.ofSeconds(30),
+                operatorSettings);
     }
 
     /** A pool with a group for each cell. So many members would compile for too long with the optimizing compiler. */

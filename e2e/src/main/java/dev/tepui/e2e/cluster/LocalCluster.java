@@ -57,6 +57,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private final LocalClusterOptions options;
     private final Duration refresh;
+    private final Map<String, String> operatorSettings;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private KubernetesClient client;
     private Kubelet kubelet;
@@ -65,7 +66,8 @@ public final class LocalCluster implements AutoCloseable {
     private URI operatorEndpoint;
     private Optional<InetSocketAddress> exposed = Optional.empty();
 
-    private LocalCluster(LocalClusterOptions options, Duration refresh) {
+    private LocalCluster(LocalClusterOptions options, Duration refresh, Map<String, String> operatorSettings) {
+        this.operatorSettings = operatorSettings;
         this.options = options;
         this.refresh = refresh;
     }
@@ -78,7 +80,13 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Like {@link #start(LocalClusterOptions)}, with the interval at which the operator refreshes each status. */
     public static LocalCluster start(LocalClusterOptions options, Duration refresh) {
-        LocalCluster cluster = new LocalCluster(options, refresh);
+        return start(options, refresh, Map.of());
+    }
+
+    /** The same, with further environment variables for the operator. */
+    public static LocalCluster start(
+            LocalClusterOptions options, Duration refresh, Map<String, String> operatorSettings) {
+        LocalCluster cluster = new LocalCluster(options, refresh, operatorSettings);
         try {
             cluster.startParts();
             return cluster;
@@ -205,6 +213,7 @@ public final class LocalCluster implements AutoCloseable {
         environment.put("QUARKUS_HTTP_SSL_PORT", Integer.toString(OPERATOR_TLS_PORT));
         environment.put("QUARKUS_HTTP_HOST", address);
         environment.put("QUARKUS_HTTP_PORT", Integer.toString(OPERATOR_PORT));
+        environment.putAll(operatorSettings);
         Path temporary = options.directory().resolve("run/operator");
         createDirectory(temporary);
         JavaProgram program = new JavaProgram(

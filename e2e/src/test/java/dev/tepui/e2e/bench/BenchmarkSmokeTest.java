@@ -143,7 +143,17 @@ class BenchmarkSmokeTest {
     @Test
     void shouldMeasureIsolation() throws IOException {
         assertThat(report(Size.ISOLATION_SMOKE))
-                .contains("| Eight scans of another table |", "sink: Kafka |", "| A member is rebuilt |");
+                .contains(
+                        "| Eight scans of another table |",
+                        "sink: Kafka |",
+                        "| A member is rebuilt |",
+                        "a flood of 50 tables");
+    }
+
+    @Slow
+    @Test
+    void shouldMeasureManyTenants() throws IOException {
+        assertThat(report(Size.TENANTS_SMOKE)).contains("| Live heap of a member, KiB |");
     }
 
     @Slow

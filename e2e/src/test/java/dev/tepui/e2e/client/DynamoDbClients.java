@@ -13,6 +13,7 @@ import javax.net.ssl.TrustManager;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -26,6 +27,7 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbAsyncClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** Creates AWS SDK clients for an endpoint, with short timeouts. */
@@ -56,6 +58,13 @@ public final class DynamoDbClients {
     /** A standard client, which retries transient errors. */
     public static DynamoDbClient of(URI endpoint) {
         return client(endpoint, retries(), PATIENCE);
+    }
+
+    /** A standard client with other credentials. */
+    public static DynamoDbClient of(URI endpoint, AwsCredentials credentials) {
+        return builder(endpoint, retries(), httpClient(PATIENCE))
+                .credentialsProvider(StaticCredentialsProvider.create(credentials))
+                .build();
     }
 
     /** A client with the SDK's default settings, apart from those needed to reach the endpoint. */
@@ -165,13 +174,16 @@ public final class DynamoDbClients {
     }
 
     private static DynamoDbClient client(URI endpoint, RetryStrategy retries, SdkHttpClient.Builder<?> http) {
+        return builder(endpoint, retries, http).build();
+    }
+
+    private static DynamoDbClientBuilder builder(URI endpoint, RetryStrategy retries, SdkHttpClient.Builder<?> http) {
         return DynamoDbClient.builder()
                 .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)
                 .credentialsProvider(CREDENTIALS)
                 .httpClientBuilder(http)
-                .overrideConfiguration(configuration -> configuration.retryStrategy(retries))
-                .build();
+                .overrideConfiguration(configuration -> configuration.retryStrategy(retries));
     }
 
     private static UrlConnectionHttpClient.Builder httpClient(Duration patience) {

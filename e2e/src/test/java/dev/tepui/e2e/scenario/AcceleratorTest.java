@@ -1,13 +1,16 @@
 package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DaxClients;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.history.LinearizabilityChecker;
 import dev.tepui.e2e.pool.StandalonePool;
+import dev.tepui.e2e.pool.StandaloneTenants;
 import dev.tepui.e2e.project.ProjectFiles;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 
 /**
  * Tests that DAX clients continue while leaders are killed: no write is lost, and no strongly consistent read is stale.
@@ -45,6 +51,39 @@ class AcceleratorTest {
         try (StandalonePool pool = StandalonePool.start(
                 project, directory, MEMBERS, jvmOptions, addresses -> Map.of("TEPUI_ACCELERATOR", "true"))) {
             watch(pool, seed);
+        }
+    }
+
+    @Test
+    void shouldKeepTheTablesOfTenantsApart() throws IOException {
+        Map<String, String> settings =
+                Map.of("TEPUI_ACCELERATOR", "true", "TEPUI_ACCESS_FILE", StandaloneTenants.writeAccessFile(directory));
+        try (StandalonePool pool = StandalonePool.start(project, directory, 1, jvmOptions, addresses -> settings)) {
+            StandaloneTenants.admit(pool);
+            InetSocketAddress member = pool.addresses().getFirst();
+            String first = StandaloneTenants.ACCOUNTS.getFirst();
+            for (String account : StandaloneTenants.ACCOUNTS) {
+                try (DynamoDbClient ordinary = DynamoDbClients.of(
+                                uri("http", member, 8000),
+                                AwsBasicCredentials.create(account, StandaloneTenants.SECRET));
+                        DynamoDbClient dax =
+                                DaxClients.withKey(uri("dax", member, 8111), account, StandaloneTenants.SECRET)) {
+                    for (String foreign : List.of(
+                            "orders", first + "~orders", "arn:aws:dynamodb:us-east-1:" + first + ":table/orders")) {
+                        assertThatThrownBy(() -> dax.scan(request -> request.tableName(foreign)))
+                                .isInstanceOf(DynamoDbException.class);
+                    }
+                    String table = table(ordinary, "orders");
+                    var item = Map.of("pk", AttributeValue.fromS(account), "total", AttributeValue.fromN("1"));
+
+                    dax.putItem(request -> request.tableName(table).item(item));
+
+                    assertThat(List.of(dax, ordinary))
+                            .allSatisfy(client -> assertThat(client.scan(request -> request.tableName(table))
+                                            .items())
+                                    .isEqualTo(List.of(item)));
+                }
+            }
         }
     }
 

@@ -112,7 +112,7 @@ class ApplicationWithServiceAccountTest {
         }
     }
 
-    private static String token(ServiceAccountResource account, long seconds) {
+    static String token(ServiceAccountResource account, long seconds) {
         TokenRequest request = new TokenRequestBuilder()
                 .withNewSpec()
                 .withAudiences("tepui.dev")
@@ -122,8 +122,7 @@ class ApplicationWithServiceAccountTest {
         return account.tokenRequest(request).getStatus().getToken();
     }
 
-    private static String logIn(HttpClient http, TestCluster cluster, String token)
-            throws IOException, InterruptedException {
+    static String logIn(HttpClient http, TestCluster cluster, String token) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.endpoint() + "/credentials"))
                 .header("Authorization", token)
                 .build();
