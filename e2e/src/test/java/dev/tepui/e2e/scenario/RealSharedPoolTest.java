@@ -88,11 +88,12 @@ class RealSharedPoolTest {
     private void join(String team) {
         cluster.run("""
                 kubectl create namespace %s
-                kubectl -n %1$s create rolebinding admin --clusterrole admin --user %1$s
+                kubectl -n %1$s create serviceaccount team
+                kubectl -n %1$s create rolebinding admin --clusterrole admin --serviceaccount %1$s:team
                 kubectl config view --flatten --minify >%2$s/%1$s
                 export KUBECONFIG=%2$s/%1$s
-                kubectl config set "users.$(kubectl config get-users | tail -n 1).act-as" %1$s
-                kubectl config set-context --current --namespace %1$s
+                kubectl config set-credentials team --token "$(kubectl -n %1$s create token team)"
+                kubectl config set-context --current --namespace %1$s --user team
                 kubectl apply -f examples/apps/leaderboard/table.yaml
                 kubectl wait --for=condition=Ready --timeout=3m -f examples/apps/leaderboard/table.yaml
                 """.formatted(team, scratch));
