@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -46,6 +48,7 @@ class RealSharedPoolTest {
 
     @Slow
     @KubernetesTest
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldKeepTeamsApartAndReturnTheirTablesAfterATotalLoss(RealCluster started) throws IOException {
         ExternalCommand.require("the AWS SDK for JavaScript", JavaScript.isInstalled());
         cluster = started;
@@ -100,7 +103,7 @@ class RealSharedPoolTest {
     }
 
     private String as(String team) {
-        return "export KUBECONFIG=" + scratch.resolve(team) + "; ";
+        return "unset BASH_ENV; export KUBECONFIG=" + scratch.resolve(team) + "; ";
     }
 
     private String credential(String team, String name) {
