@@ -2,10 +2,19 @@ package dev.tepui.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.tepui.crd.v1alpha1.PoolReference;
+import dev.tepui.crd.v1alpha1.TableSpec;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the package structure of the kubectl plugin and the standalone server. */
@@ -55,5 +64,24 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(BASE + ".kubernetes", "io.fabric8.kubernetes.client..")
                 .check(CLASSES);
+    }
+
+    /** The storage node's image runs the server without Fabric8, and Jackson loads every type in a signature. */
+    @Test
+    void shouldReadATableSpecWithoutKubernetesClasses() {
+        Deque<JavaClass> pending = new ArrayDeque<>(
+                List.of(new ClassFileImporter().importPackages("dev.tepui.crd").get(TableSpec.class)));
+        Set<JavaClass> seen = new HashSet<>();
+        while (!pending.isEmpty()) {
+            JavaClass type = pending.remove();
+            if (seen.add(type) && type.getName().startsWith("dev.tepui")) {
+                type.getMembers().forEach(member -> pending.addAll(member.getAllInvolvedRawTypes()));
+            }
+        }
+
+        assertThat(seen)
+                .extracting(JavaClass::getName)
+                .contains(PoolReference.class.getName())
+                .noneMatch(name -> name.startsWith("io.fabric8"));
     }
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Objects;
 
@@ -30,16 +29,18 @@ public record PoolReference(
         this(name, null);
     }
 
-    /** The pool of a resource with the given {@code poolRef}. The result has a namespace. */
-    public static PoolReference of(HasMetadata resource, PoolReference referenceOrNull) {
+    /**
+     * The pool of a resource with the given {@code poolRef}. The result has a namespace. It takes no Kubernetes type,
+     * because the standalone server loads this class without them.
+     */
+    public static PoolReference of(
+            String namespace, Map<String, String> annotationsOrNull, PoolReference referenceOrNull) {
         PoolReference given = Objects.requireNonNullElse(referenceOrNull, DEFAULT);
-        Map<String, String> annotations =
-                Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
+        Map<String, String> annotations = Objects.requireNonNullElse(annotationsOrNull, Map.of());
         String[] shared = annotations.getOrDefault(SHARED_POOL, "").split("/");
         if (given.equals(DEFAULT) && shared.length == 2) {
             return new PoolReference(shared[1], shared[0]);
         }
-        return new PoolReference(
-                given.name, given.namespace == null ? resource.getMetadata().getNamespace() : given.namespace);
+        return new PoolReference(given.name, given.namespace == null ? namespace : given.namespace);
     }
 }

@@ -32,7 +32,8 @@ public record Tenancy(PoolNames pool, String namespace) {
 
     private static Tenancy of(HasMetadata resource, PoolReference referenceOrNull) {
         String namespace = resource.getMetadata().getNamespace();
-        PoolReference reference = PoolReference.of(resource, referenceOrNull);
+        PoolReference reference =
+                PoolReference.of(namespace, resource.getMetadata().getAnnotations(), referenceOrNull);
         return new Tenancy(new PoolNames(reference.namespace(), reference.name()), namespace);
     }
 
