@@ -9,6 +9,7 @@ import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.Config;
@@ -18,6 +19,8 @@ import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,9 +65,29 @@ public final class Cluster implements AutoCloseable {
         }
         config.setNamespace(
                 namespace != null ? namespace : Objects.requireNonNullElse(config.getNamespace(), "default"));
+        impersonateAsConfigured(config);
         config.setUserAgent(USER_AGENT);
         config.setRequestRetryBackoffLimit(1);
         return new Cluster(new KubernetesClientBuilder().withConfig(config).build());
+    }
+
+    /** The library ignores these fields of a kubeconfig, and would act with the permissions of the credentials. */
+    private static void impersonateAsConfigured(Config config) {
+        File file = config.getCurrentContext() == null ? null : config.getFileWithAuthInfo();
+        if (file == null) {
+            return;
+        }
+        String name = config.getCurrentContext().getContext().getUser();
+        KubeConfigUtils.parseConfig(file).getUsers().stream()
+                .filter(entry -> entry.getName().equals(name))
+                .map(NamedAuthInfo::getUser)
+                .filter(user -> user != null && user.getAs() != null)
+                .findFirst()
+                .ifPresent(user -> {
+                    config.setImpersonateUsername(user.getAs());
+                    config.setImpersonateGroups(user.getAsGroups().toArray(String[]::new));
+                    config.setImpersonateExtras(user.getAsUserExtra());
+                });
     }
 
     public KubernetesClient client() {

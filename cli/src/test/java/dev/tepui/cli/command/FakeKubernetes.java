@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -29,6 +30,7 @@ final class FakeKubernetes implements AutoCloseable {
     private final Map<String, ObjectNode> resources = new ConcurrentHashMap<>();
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final Map<String, String> logs = new ConcurrentHashMap<>();
+    private final Set<String> identities = ConcurrentHashMap.newKeySet();
     private volatile boolean operatorRuns = true;
 
     FakeKubernetes() throws IOException {
@@ -43,7 +45,7 @@ final class FakeKubernetes implements AutoCloseable {
                 apiVersion: v1
                 kind: Config
                 clusters: [{name: fake, cluster: {server: "%s"}}]
-                users: [{name: fake, user: {token: fake}}]
+                users: [{name: fake, user: {token: fake, as: viewer, as-groups: [shop, audit]}}]
                 contexts:
                   - {name: shop, context: {cluster: fake, user: fake, namespace: shop}}
                   - {name: other, context: {cluster: fake, user: fake, namespace: other}}
@@ -88,7 +90,14 @@ final class FakeKubernetes implements AutoCloseable {
         return writes;
     }
 
+    /** The users and groups that requests have impersonated. */
+    Set<String> identities() {
+        return identities;
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
+        identities.add(exchange.getRequestHeaders().getFirst("Impersonate-User") + " "
+                + exchange.getRequestHeaders().get("Impersonate-Group"));
         String path = exchange.getRequestURI().getPath();
         if (String.valueOf(exchange.getRequestURI().getQuery()).contains("watch=true")) {
             // Rejects the WebSocket, and then keeps the HTTP watch open.

@@ -46,6 +46,13 @@ class PluginTest {
         System.setIn(standardInput);
     }
 
+    @Test
+    void shouldImpersonateAsTheKubeconfigSpecifies() {
+        run("", "status");
+
+        assertThat(kubernetes.identities()).containsExactly("viewer [shop, audit]");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stats                                  | 2 | Unmatched argument
