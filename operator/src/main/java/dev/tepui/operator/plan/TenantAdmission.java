@@ -14,6 +14,8 @@ import java.util.Optional;
 
 /** Decides whether a tenant's resources can use their pool, and explains why not. Pure. */
 public final class TenantAdmission {
+    private static final String KEY_NOT_LOADED = "The members have not loaded an access key of this namespace yet.";
+
     private TenantAdmission() {}
 
     /** Empty for a pool's own namespace, and for an admitted one. */
@@ -66,9 +68,11 @@ public final class TenantAdmission {
                                 .allMatch(access -> access.accounts().contains(admitted.accountID()))
                 ? admitted
                 : admitted.with(
-                        PoolTenantStatus.State.Pending,
-                        Objects.requireNonNullElse(
-                                admitted.message(),
-                                "The members have not loaded an access key of this namespace yet."));
+                        PoolTenantStatus.State.Pending, Objects.requireNonNullElse(admitted.message(), KEY_NOT_LOADED));
+    }
+
+    /** Whether a tenant is about to become active. One whose key is unusable waits for a user instead. */
+    public static boolean isImminent(PoolTenantStatus tenant) {
+        return tenant.state() == PoolTenantStatus.State.Pending && KEY_NOT_LOADED.equals(tenant.message());
     }
 }

@@ -15,6 +15,7 @@ import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.plan.AccessPlan;
 import dev.tepui.operator.plan.CredentialsPlan;
+import dev.tepui.operator.plan.TenantAdmission;
 import dev.tepui.operator.status.AccessOutcome;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.List;
@@ -79,8 +80,7 @@ public final class ClientAccess {
             boolean areTenantsConfirmed,
             boolean hasFunctionSinks) {
         boolean hasPendingTenants() {
-            return tenants != null
-                    && tenants.stream().anyMatch(tenant -> tenant.state() == PoolTenantStatus.State.Pending);
+            return tenants != null && tenants.stream().anyMatch(TenantAdmission::isImminent);
         }
     }
 
