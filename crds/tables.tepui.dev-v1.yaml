@@ -63,8 +63,9 @@ spec:
           spec:
             description: "The desired state of the table. An omitted field is unmanaged:\
               \ the table keeps its current value, which clients can change through\
-              \ the DynamoDB API. The exceptions are `autoscaling` and the resource\
-              \ policies, which are removed with their fields."
+              \ the DynamoDB API. The exceptions are `billingMode`, which has a default,\
+              \ and `autoscaling`, `migration` and the resource policies, which are\
+              \ removed with their fields."
             properties:
               attributeDefinitions:
                 description: "The names and types of the attributes that the keys\

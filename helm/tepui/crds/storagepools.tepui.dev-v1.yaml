@@ -2730,7 +2730,7 @@ spec:
                     - type: "integer"
                     - type: "string"
                     description: "The size that each member's volume has or is being\
-                      \ expanded to. It never decreases."
+                      \ expanded to."
                     x-kubernetes-int-or-string: true
                 type: "object"
               tenants:

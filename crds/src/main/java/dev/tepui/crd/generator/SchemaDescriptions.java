@@ -20,7 +20,8 @@ final class SchemaDescriptions {
                                 + " retain`.",
                         "The desired state of the table. An omitted field is unmanaged: the table keeps its current"
                                 + " value, which clients can change through the DynamoDB API. The exceptions are"
-                                + " `autoscaling` and the resource policies, which are removed with their fields.");
+                                + " `billingMode`, which has a default, and `autoscaling`, `migration` and the resource"
+                                + " policies, which are removed with their fields.");
             case "GlobalTable" ->
                 describeKind(
                         root,

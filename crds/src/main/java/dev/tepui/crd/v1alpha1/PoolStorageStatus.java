@@ -10,7 +10,7 @@ import java.util.List;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PoolStorageStatus(
-        @JsonPropertyDescription("The size that each member's volume has or is being expanded to. It never decreases.")
+        @JsonPropertyDescription("The size that each member's volume has or is being expanded to.")
         Quantity size,
 
         @JsonPropertyDescription("The PVCs that have not reached `size` yet. Absent if there are none.")

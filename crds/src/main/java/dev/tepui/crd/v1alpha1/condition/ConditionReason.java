@@ -176,7 +176,8 @@ public enum ConditionReason {
     /** The members report a pool ID or zones that differ from those of this pool. */
     IDENTITY_MISMATCH("IdentityMismatch"),
     /**
-     * The pool was bootstrapped earlier, but all members are now empty. It is never bootstrapped again automatically.
+     * The pool was bootstrapped earlier, but all members are now empty. Only the policy Restore bootstraps it again
+     * automatically.
      */
     DATA_LOST("DataLost"),
     /** Volumes or Tables of an earlier pool exist, so the operator does not start an empty pool in its place. */
