@@ -6,6 +6,7 @@ import dev.tepui.e2e.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
  *   <li>{@code peers} and {@code peers-long} compare Tepui with etcd and dynalite;
  *   <li>{@code variants} compares three members with etcd and with the {@link Variant}s in {@code VARIANTS};
  *   <li>{@code disks} compares a large table on disks with latency with PostgreSQL;
+ *   <li>{@code groups} compares writes to many groups with writes to one;
+ *   <li>{@code manual} runs the benchmarks of docs/benchmarks.md;
  *   <li>{@code flat} compares tables of different sizes;
  *   <li>{@code cells} compares three cells with one;
  *   <li>{@code tables} compares thousands of tables with one;
@@ -47,13 +50,30 @@ public final class BenchmarkMain {
         ProjectFiles project = new ProjectFiles(Path.of(arguments[0]).toAbsolutePath());
         Path work = Files.createTempDirectory("tepui-bench");
         try (Targets targets = Targets.each(project, work)) {
-            ResultFiles.publish(project, arguments[1], run(targets, Size.named(arguments[1])));
+            if (arguments[1].equals("manual")) {
+                runForManual(project, targets);
+            } else {
+                ResultFiles.publish(project, arguments[1], run(targets, Size.named(arguments[1])));
+            }
         } catch (IOException | RuntimeException e) {
             deleteData(work);
             System.err.println("The benchmark failed. The servers' logs are in " + work);
             throw e;
         }
         DirectoryTree.delete(work);
+    }
+
+    /** Saves each part when it ends, so that a later failure does not lose it. */
+    private static void runForManual(ProjectFiles project, Targets targets) throws IOException {
+        for (String part : List.of("peers", "groups", "disks")) {
+            ResultFiles.publish(project, "manual/" + part, run(targets, Size.named(part)));
+        }
+        targets.dropVariants();
+        ResultFiles.publish(
+                project,
+                "manual/isolation",
+                Isolation.run(targets, Size.ISOLATION, "overload hot-key scans restore backfill"));
+        ResultFiles.publish(project, "manual/cells", run(targets, Size.CELLS));
     }
 
     /** Deletes everything but the servers' logs, which are in the two top levels of the directory. */
@@ -75,6 +95,7 @@ public final class BenchmarkMain {
             case SINKS -> SinkCosts.run(targets, size);
             case ISOLATION -> Isolation.run(targets, size);
             case DISKS -> new DiskLatencies(size).run(targets);
+            case GROUPS -> new GroupCountScaling(size).run(targets);
             case ITEMS -> new TableSizeScaling(size).run(targets.tepui(1));
             case CELLS -> CellScaling.run(targets, size);
             case TABLES -> TableCountScaling.run(targets, size);

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /**
  * Benchmarks a table that exceeds the cache on disks with latency. Tepui, its {@link Variant}s and PostgreSQL take
@@ -68,9 +67,8 @@ final class DiskLatencies {
     String run(Targets targets) throws IOException {
         List<Pool> pools = new ArrayList<>();
         try (PostgresCluster postgres = targets.postgres(table.keys().items())) {
-            for (Variant variant : Stream.concat(Stream.of(targets.variant("")), targets.variants().stream())
-                    .toList()) {
-                pools.add(prepare(("Tepui " + variant.name()).strip(), targets.poolWithFaultyDisks(variant)));
+            for (Variant variant : targets.thisBuildAndVariants()) {
+                pools.add(prepare(variant.title(), targets.poolWithFaultyDisks(variant)));
             }
             for (int turn = 0; turn < TURNS; turn++) {
                 for (Pool pool : pools) {

@@ -24,6 +24,7 @@ enum Figure {
     RESTART_LONGEST("Rolling restart: slowest write in ms"),
     RESTART_ERRORS("Rolling restart: failed writes"),
     SECURE_READS("Reads/s with authentication, encryption and TLS ÷ plain", Bound.atLeast(0.75)),
+    SECURE_WRITES("Writes/s with authentication, encryption and TLS ÷ plain"),
     TRANSACTIONS("Transactions of three puts/s"),
     TRANSACTION_CPU("CPU of a transaction of three puts ÷ PutItem", Bound.atMost(3.5));
 

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -60,12 +61,17 @@ final class Isolation {
 
     /** Returns the results as Markdown. */
     static String run(Targets targets, Size size) throws IOException {
+        return run(targets, size, System.getenv("SCENARIOS"));
+    }
+
+    /** Runs the listed scenarios, or all for null. */
+    static String run(Targets targets, Size size, String names) throws IOException {
         try (ManagedPool pool = targets.managedPool("isolation", Map.of())) {
-            return new Isolation(targets, size, pool).run();
+            return new Isolation(targets, size, pool).run(names);
         }
     }
 
-    private String run() throws IOException {
+    private String run(String names) throws IOException {
         SequencedMap<String, Scenario> scenarios = new LinkedHashMap<>();
         scenarios.put("overload", this::overload);
         scenarios.put("hot-key", this::hotKey);
@@ -80,8 +86,7 @@ final class Isolation {
         scenarios.put("tenants", () -> TenantFlood.run(targets, size, report));
         // Last, because the new process is cold.
         scenarios.put("rebuild", this::rebuild);
-        List<String> selected = List.of(System.getenv()
-                .getOrDefault("SCENARIOS", String.join(" ", scenarios.keySet()))
+        List<String> selected = List.of(Objects.requireNonNullElse(names, String.join(" ", scenarios.keySet()))
                 .split(" +"));
         if (!scenarios.keySet().containsAll(selected)) {
             throw new IllegalArgumentException("SCENARIOS may list only " + scenarios.keySet());

@@ -70,7 +70,7 @@ final class PeerComparison {
             contenders.forEach(Contender::close);
         }
         if (size.subject() == Size.Subject.PEERS) {
-            attempt(Targets.ONE_MEMBER, () -> measureSingleProcess(targets.tepui(1), report.oneMember, SHORT));
+            attempt(Targets.ONE_MEMBER, () -> measureSingleProcess(targets.singleMember(), report.oneMember, SHORT));
             attempt(Targets.DYNALITE, () -> measureSingleProcess(targets.dynalite(), report.dynalite, BRIEF));
         }
         if (!failures.isEmpty()) {
@@ -183,15 +183,20 @@ final class PeerComparison {
             report.addSizing(run.saturate(SecurityLevel.client(Workload.query(orders)), SHORT));
         });
         try (Contender secure = contenders.removeLast()) {
-            Load saturation = Load.closed(size.connections().getLast(), size.measured());
             for (int round = 0; round < AlternatingRun.ROUNDS; round++) {
-                double plainRate =
-                        plain.takeTurn(() -> plain.measure(get, saturation)).perSecond();
-                double secureRate =
-                        secure.takeTurn(() -> secure.measure(get, saturation)).perSecond();
-                report.tepui.put(Figure.SECURE_READS, secureRate / plainRate);
+                List<Double> plainRates = measureRates(plain, get, client.put());
+                List<Double> secureRates = measureRates(secure, get, client.put());
+                report.tepui.put(Figure.SECURE_READS, secureRates.getFirst() / plainRates.getFirst());
+                report.tepui.put(Figure.SECURE_WRITES, secureRates.getLast() / plainRates.getLast());
             }
         }
+    }
+
+    private List<Double> measureRates(Contender pool, Requests reads, Requests writes) throws IOException {
+        Load saturation = Load.closed(size.connections().getLast(), size.measured());
+        return pool.takeTurn(() -> List.of(
+                pool.measure(reads, saturation).perSecond(),
+                pool.measure(writes, saturation).perSecond()));
     }
 
     private void measureSingleProcess(Target target, PeerResults results, int warmUp) throws IOException {

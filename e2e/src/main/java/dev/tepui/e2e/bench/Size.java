@@ -38,6 +38,8 @@ record Size(
         ISOLATION,
         /** A large table on disks with latency: Tepui against its variants and PostgreSQL. */
         DISKS,
+        /** Writes to many groups against writes to one. */
+        GROUPS,
         /** One target at increasing table sizes. */
         ITEMS,
         /** Three cells against one. */
@@ -168,6 +170,13 @@ record Size(
 
     /** Smoke test of {@link #DISKS}. */
     static final Size DISKS_SMOKE = new Size(Subject.DISKS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
+    /** Writes to one, three and twelve groups. */
+    static final Size GROUPS =
+            peers(Subject.GROUPS, Duration.ofSeconds(105), Duration.ofSeconds(4), Duration.ofSeconds(4));
+
+    /** Smoke test of {@link #GROUPS}. */
+    static final Size GROUPS_SMOKE = new Size(Subject.GROUPS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
     /** One member at increasing table sizes. */
     static final Size FLAT =
@@ -328,6 +337,8 @@ record Size(
             case "isolation-smoke" -> ISOLATION_SMOKE;
             case "disks" -> DISKS;
             case "disks-smoke" -> DISKS_SMOKE;
+            case "groups" -> GROUPS;
+            case "groups-smoke" -> GROUPS_SMOKE;
             case "flat" -> FLAT;
             case "flat-smoke" -> FLAT_SMOKE;
             case "cells" -> CELLS;
@@ -359,11 +370,12 @@ record Size(
             case "graph" -> GRAPH;
             case "graph-smoke" -> GRAPH_SMOKE;
             default ->
-                throw new IllegalArgumentException(
-                        "unknown SIZE " + name + "; use full, smoke, vectors-fewer, data-less, peers-long, variants,"
-                                + " or one of peers, disks, targets, flat, cells, tables, tenants, data, transactions,"
-                                + " deliveries, sinks, freshness, backups, bulk, security, global, dax, isolation,"
-                                + " vectors and graph, optionally with the suffix -smoke");
+                throw new IllegalArgumentException("unknown SIZE " + name
+                        + "; use full, manual, smoke, vectors-fewer, data-less, peers-long, variants,"
+                        + " or one of peers, disks, groups, targets, flat, cells, tables, tenants, data,"
+                        + " transactions,"
+                        + " deliveries, sinks, freshness, backups, bulk, security, global, dax, isolation,"
+                        + " vectors and graph, optionally with the suffix -smoke");
         };
     }
 }

@@ -45,6 +45,7 @@ final class Targets implements AutoCloseable {
     private final boolean shares;
     private final Map<String, Target> shared = new HashMap<>();
     private final Map<ProjectFiles, List<String>> memberOptions = new HashMap<>();
+    private String variantList = System.getenv().getOrDefault("VARIANTS", "");
     private int restartablePools;
 
     private Targets(ProjectFiles project, Path work, boolean shares) {
@@ -101,10 +102,19 @@ final class Targets implements AutoCloseable {
 
     /** The variants that the environment variable {@code VARIANTS} lists, separated by spaces. */
     List<Variant> variants() {
-        return Stream.of(System.getenv().getOrDefault("VARIANTS", "").split(" +"))
+        return Stream.of(variantList.split(" +"))
                 .filter(text -> !text.isEmpty())
                 .map(this::variant)
                 .toList();
+    }
+
+    List<Variant> thisBuildAndVariants() {
+        return Stream.concat(Stream.of(variant("")), variants().stream()).toList();
+    }
+
+    /** Makes the benchmarks that measure a single build measure this one. */
+    void dropVariants() {
+        variantList = "";
     }
 
     /** The bare HTTP server of the storage node, which responds to each POST with the request body. */
@@ -133,6 +143,11 @@ final class Targets implements AutoCloseable {
     Target tepui(int members) {
         String name = name(members);
         return target(name, () -> pool(name, members, List.of(), Map.of()));
+    }
+
+    /** A new pool of one member with one group. The caller closes it. */
+    Target singleMember() {
+        return pool(ONE_MEMBER, 1, List.of(), Variant.AS_IN_A_POD);
     }
 
     /** The directory whose subdirectories are the buckets of {@link #tepui(int)}. */

@@ -12,10 +12,13 @@ import java.util.Map;
  * @param environment the environment variables of its members
  */
 record Variant(String name, ProjectFiles checkout, Map<String, String> environment) {
+    /** The defaults of a pod, where those of a test pool on loopback addresses differ. */
+    static final Map<String, String> AS_IN_A_POD = Map.of("TEPUI_GROUPS", "1", "TEPUI_WARM_UP_SECONDS", "2");
+
     /** Parses {@code CHECKOUT,NAME=VALUE,…}. Each part is optional, and the checkout is relative to this one. */
     static Variant parse(String text, ProjectFiles project) {
         ProjectFiles checkout = project;
-        Map<String, String> environment = new HashMap<>(Map.of("TEPUI_GROUPS", "1"));
+        Map<String, String> environment = new HashMap<>(AS_IN_A_POD);
         for (String part : text.split(",", -1)) {
             String[] setting = part.split("=", 2);
             if (setting.length == 2) {
@@ -25,5 +28,10 @@ record Variant(String name, ProjectFiles checkout, Map<String, String> environme
             }
         }
         return new Variant(text, checkout, environment);
+    }
+
+    /** The name of its column in a report. */
+    String title() {
+        return ("Tepui " + name).strip();
     }
 }

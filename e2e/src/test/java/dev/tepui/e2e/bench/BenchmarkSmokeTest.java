@@ -91,6 +91,12 @@ class BenchmarkSmokeTest {
 
     @Slow
     @Test
+    void shouldCompareManyGroupsWithOne() throws IOException {
+        assertThat(report(Size.GROUPS_SMOKE)).contains("| Writes/s, busy groups: 12 |");
+    }
+
+    @Slow
+    @Test
     void shouldMeasureATableThatGrows() throws IOException {
         assertThat(report(Size.FLAT_SMOKE))
                 .contains("| 1,000 | Query |", "| 10,000 | Query |", "| 10,000 | UpdateItem |");

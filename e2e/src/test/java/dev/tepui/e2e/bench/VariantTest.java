@@ -12,7 +12,7 @@ class VariantTest {
 
     @Test
     void shouldDefaultToThisCheckoutWithOneGroup() {
-        assertThat(Variant.parse("", project)).isEqualTo(new Variant("", project, Map.of("TEPUI_GROUPS", "1")));
+        assertThat(Variant.parse("", project)).isEqualTo(new Variant("", project, Variant.AS_IN_A_POD));
     }
 
     @Test
@@ -20,6 +20,7 @@ class VariantTest {
         Variant variant = Variant.parse("../before,TEPUI_GROUPS=3,JAVA_TOOL_OPTIONS=-Da=b", project);
 
         assertThat(variant.checkout().root()).isEqualTo(Path.of("/src/before"));
-        assertThat(variant.environment()).isEqualTo(Map.of("TEPUI_GROUPS", "3", "JAVA_TOOL_OPTIONS", "-Da=b"));
+        assertThat(variant.environment())
+                .containsAllEntriesOf(Map.of("TEPUI_GROUPS", "3", "JAVA_TOOL_OPTIONS", "-Da=b"));
     }
 }

@@ -22,11 +22,11 @@ import java.util.zip.InflaterInputStream;
 final class Compression implements AutoCloseable {
     /**
      * Shorter responses are not compressed, because the savings would fit into the same packet. Source:
-     * docs/benchmarks.md.
+     * {@code CompressionBenchmark}.
      */
     static final int WORTHWHILE_MIN_BYTES = 1024;
 
-    /** Source: docs/benchmarks.md. Higher levels cost more event loop time than the saved bytes are worth. */
+    /** Source: {@code CompressionBenchmark}. Higher levels cost more event loop time than the saved bytes are worth. */
     private static final int LEVEL = 1;
 
     /** Magic number, deflate, no flags, no time, fastest, unknown file system. */

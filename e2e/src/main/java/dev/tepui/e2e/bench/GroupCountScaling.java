@@ -1,0 +1,92 @@
+package dev.tepui.e2e.bench;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Benchmarks writes to one, three and all of a pool's twelve groups. One pool serves all three loads, so they run the
+ * same compiled code. Tepui and its {@link Variant}s take turns.
+ */
+final class GroupCountScaling {
+    private static final int TURNS = 5;
+    private static final List<Integer> BUSY_GROUPS = List.of(1, 3, 12);
+
+    private record Pool(String name, Contender turns, Partitions partitions) {}
+
+    private final Size size;
+    private final Dataset data;
+    private final TurnResults results = new TurnResults();
+
+    GroupCountScaling(Size size) {
+        this.size = size;
+        long items = size.items().getFirst();
+        data = new Dataset(
+                "groups", (int) items, items, Dataset.customers(items).payload());
+    }
+
+    /** Returns the results as Markdown. */
+    String run(Targets targets) throws IOException {
+        List<Pool> pools = new ArrayList<>();
+        try {
+            for (Variant variant : targets.thisBuildAndVariants()) {
+                pools.add(prepare(
+                        variant.title(),
+                        targets.restartableTepui(
+                                targets.variant("TEPUI_GROUPS=" + BUSY_GROUPS.getLast() + "," + variant.name()))));
+            }
+            for (int turn = 0; turn < TURNS; turn++) {
+                for (Pool pool : pools) {
+                    pool.turns().takeTurn(() -> measure(pool));
+                }
+            }
+            return results.markdown();
+        } finally {
+            pools.forEach(pool -> pool.turns().close());
+        }
+    }
+
+    private Pool prepare(String name, ReplicatedTarget pool) throws IOException {
+        Target target = pool.target();
+        try {
+            new DatasetLoader(target).create(data);
+            Workload anywhere =
+                    puts(Partitions.unrelated(), Partitions.unrelated().groups());
+            size.warmUp()
+                    .warm(
+                            target,
+                            target.addresses(),
+                            anywhere,
+                            size.connections().getLast());
+            Partitions partitions = Partitions.ofPool(target, anywhere::request);
+            return new Pool(
+                    name,
+                    new Contender(pool, new Contender.Client(anywhere, null, null), size.measured(), null),
+                    partitions);
+        } catch (IOException | RuntimeException e) {
+            pool.close();
+            throw e;
+        }
+    }
+
+    private Workload puts(Partitions partitions, int groups) {
+        return Workload.forOperation(
+                Workload.PUT,
+                n -> "{\"TableName\":\"" + data.table() + "\",\"Item\":"
+                        + data.item("\"pk\":{\"S\":\"" + partitions.of(n % groups) + "\"},\"sk\":{\"S\":\""
+                                + n % data.items() + "\"}")
+                        + "}");
+    }
+
+    private Void measure(Pool pool) throws IOException {
+        for (int groups : BUSY_GROUPS) {
+            Measurement writes = pool.turns()
+                    .measure(
+                            puts(pool.partitions(), groups),
+                            Load.closed(size.connections().getLast(), size.measured()));
+            results.add("Writes/s, busy groups: " + groups, pool.name(), writes.perSecond());
+            results.add("CPU µs per write, busy groups: " + groups, pool.name(), writes.cpuMicrosPerRequest());
+        }
+        return null;
+    }
+}
