@@ -30,6 +30,7 @@ import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
+import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.Provisioning;
@@ -72,13 +73,14 @@ public final class Api {
             Adaptation adaptation) {}
 
     /**
-     * How the standalone server's API differs from that of a pool.
+     * How the API of the standalone server or of a warm-up differs from that of a pool.
      *
      * @param storedTokens maps the client request token of a transaction to the value under which it is stored
      * @param groups the groups that item operations use
      * @param keys null in a pool
      */
-    public record Adaptation(UnaryOperator<String> storedTokens, Groups groups, TableEncryption.Simulation keys) {}
+    public record Adaptation(
+            UnaryOperator<String> storedTokens, Tables tables, Groups groups, TableEncryption.Simulation keys) {}
 
     /**
      * The configuration of the API.
@@ -212,7 +214,7 @@ public final class Api {
         return new Operations(
                 model,
                 new Operations.Environment(
-                        pool.tables(),
+                        parts.adaptation().tables(),
                         parts.adaptation().groups(),
                         transactions,
                         conflicts,

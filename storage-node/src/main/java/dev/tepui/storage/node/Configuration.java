@@ -52,6 +52,8 @@ import java.util.function.UnaryOperator;
  *     as in DynamoDB; must be equal on all nodes
  * @param diskReserveBytes TEPUI_DISK_RESERVE_BYTES: the free space below which the data volume counts as almost full,
  *     default {@link Disk#AUTOMATIC_RESERVE}; 0 for never
+ * @param warmUpMillis TEPUI_WARM_UP_SECONDS: how long a starting node runs its request paths, default 2, or 0 on a
+ *     loopback address
  * @param stopDelayMillis TEPUI_STOP_DELAY_SECONDS: how long a stopping node still accepts new connections, default 5,
  *     or 0 on a loopback address
  * @param objectStore TEPUI_OBJECT_STORE and the variables with that prefix
@@ -89,6 +91,7 @@ public record Configuration(
         long collectionMaxBytes,
         long streamRetentionMillis,
         long diskReserveBytes,
+        long warmUpMillis,
         long stopDelayMillis,
         ObjectStoreSettings objectStore,
         long archiveMillis,
@@ -194,6 +197,7 @@ public record Configuration(
                 read.number("TEPUI_ITEM_COLLECTION_MAX_BYTES", ItemSize.COLLECTION_MAX_BYTES, 1, 1L << 50),
                 1_000 * read.number("TEPUI_STREAM_RETENTION_SECONDS", 86_400, 1, 366 * 86_400L),
                 read.number("TEPUI_DISK_RESERVE_BYTES", Disk.AUTOMATIC_RESERVE, 0, 1L << 50),
+                1_000 * read.number("TEPUI_WARM_UP_SECONDS", isLoopback(address) ? 0 : 2, 0, 30),
                 1_000 * read.number("TEPUI_STOP_DELAY_SECONDS", isLoopback(address) ? 0 : STOP_DELAY_SECONDS, 0, 30),
                 ObjectStoreSettings.from(read, region),
                 1_000 * read.number("TEPUI_ARCHIVE_SECONDS", 60, 1, 3_600),

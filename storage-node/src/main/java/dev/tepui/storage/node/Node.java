@@ -194,7 +194,7 @@ public final class Node implements AutoCloseable {
                 engines.volume(),
                 cpus,
                 configuration.region(),
-                () -> readiness().ready()));
+                () -> extension.isWarm() && readiness().ready()));
     }
 
     private IntegrityAdmin integrity(NodeDirectory directory) {
@@ -235,11 +235,12 @@ public final class Node implements AutoCloseable {
 
     private Endpoints endpoints(AdminToken token, ApiModel model, Provisioning provisioning, SinkWiring sinks) {
         TableDefinitionJson definitions = new TableDefinitionJson(model);
-        extension.attach(new NodeExtension.Host(pool, definitions, scheduler::runNow, work.deliveries()));
+        Api.Parts api = apiParts(extension.decorate(provisioning));
+        extension.attach(new NodeExtension.Host(api, definitions, scheduler::runNow, work.deliveries()));
         Api.Settings settings = ApiSettings.of(configuration, tls.apiKey(), encryption.isEnabled());
         return new Endpoints(
                 configuration.ports().admin() == 0 ? null : adminEndpoint(token, definitions),
-                Api.handlers(model, apiParts(extension.decorate(provisioning)), settings),
+                Api.handlers(model, api, settings),
                 work.regions(),
                 sinks.functions(),
                 this::failures,
@@ -261,7 +262,7 @@ public final class Node implements AutoCloseable {
                         service,
                         counters.requests(),
                         configuration.diagnostics().open(configuration.pool(), configuration.node(), machine, closing)),
-                extension.adaptation(pool.groups()));
+                extension.adaptation(pool.tables(), pool.groups()));
     }
 
     private BackgroundWork.Limits workLimits() {

@@ -5,6 +5,7 @@ import dev.tepui.storage.background.delivery.DeliveryScheduler;
 import dev.tepui.storage.background.sink.destination.Destination;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.capacity.TableCapacities;
+import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** The behaviour that the standalone server adds to a {@link Node}. Pool members use {@link #NONE}. */
+/** The behaviour that the standalone server or a warm-up adds to a {@link Node}. */
 public interface NodeExtension {
     /** Changes nothing. */
     NodeExtension NONE = new NodeExtension() {};
@@ -23,8 +24,11 @@ public interface NodeExtension {
      *
      * @param runNow begins the next run of the named periodic task at once
      */
-    record Host(
-            PoolMember pool, TableDefinitionJson definitions, Consumer<String> runNow, DeliveryScheduler deliveries) {}
+    record Host(Api.Parts api, TableDefinitionJson definitions, Consumer<String> runNow, DeliveryScheduler deliveries) {
+        public PoolMember pool() {
+            return api.pool();
+        }
+    }
 
     /** Called once, before the node starts. */
     default void attach(Host host) {}
@@ -35,6 +39,11 @@ public interface NodeExtension {
     /** Called when all replicas run. The client ports open when the stage completes. Must not block. */
     default CompletionStage<Void> prepare() {
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Whether a ready node takes part in the balancing of leaderships. It can always be elected. */
+    default boolean isWarm() {
+        return true;
     }
 
     /** Returns the provisioning that API requests use. */
@@ -58,7 +67,7 @@ public interface NodeExtension {
     }
 
     /** Returns what the API does differently. */
-    default Api.Adaptation adaptation(Groups groups) {
-        return new Api.Adaptation(UnaryOperator.identity(), groups, null);
+    default Api.Adaptation adaptation(Tables tables, Groups groups) {
+        return new Api.Adaptation(UnaryOperator.identity(), tables, groups, null);
     }
 }

@@ -59,17 +59,20 @@ public final class ApiServer extends ClientServer {
         routes.put(path, route);
     }
 
+    /** Creates another server on the same Vert.x instance. */
+    public ApiServer withParts(Parts others) {
+        return new ApiServer(vertx, others);
+    }
+
     /** Serves the port of this started server on a second address too, until Vert.x is closed. */
     public CompletionStage<Integer> listenAlsoOn(String host) {
-        ApiServer other = new ApiServer(
-                vertx,
-                new Parts(
-                        ApiServerConfig.of(host, port(), 1),
-                        parts.dispatcher(),
-                        parts.access(),
-                        parts.observer(),
-                        parts.budget(),
-                        parts.multiRegion()));
+        ApiServer other = withParts(new Parts(
+                ApiServerConfig.of(host, port(), 1),
+                parts.dispatcher(),
+                parts.access(),
+                parts.observer(),
+                parts.budget(),
+                parts.multiRegion()));
         other.routes.putAll(routes);
         return other.start();
     }

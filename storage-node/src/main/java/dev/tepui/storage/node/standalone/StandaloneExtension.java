@@ -9,6 +9,7 @@ import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.capacity.TableCapacities;
+import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import java.nio.file.Path;
@@ -95,8 +96,8 @@ final class StandaloneExtension implements NodeExtension {
     }
 
     @Override
-    public Api.Adaptation adaptation(Groups groups) {
-        return new Api.Adaptation(tokens::storedToken, new IndexAwaitingGroups(groups, this::host), keys);
+    public Api.Adaptation adaptation(Tables ofPool, Groups groups) {
+        return new Api.Adaptation(tokens::storedToken, ofPool, new IndexAwaitingGroups(groups, this::host), keys);
     }
 
     @Override

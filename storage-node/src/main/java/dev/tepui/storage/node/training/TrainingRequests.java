@@ -15,13 +15,14 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 
 /**
- * The signed HTTP requests of a training run, from the templates in {@code training/requests.txt}.
+ * The signed HTTP requests of a training run or a warm-up, from the templates in {@code training/}.
  *
  * @param setUp the requests to send once, in order
  * @param workload the requests to send repeatedly; their signatures are valid for 15 minutes
  */
 record TrainingRequests(List<String> setUp, List<String> workload) {
-    private static final String KEY_ID = "AKIATRAINING";
+    static final String REGION = "us-east-1";
+    static final String KEY_ID = "AKIATRAINING";
     private static final String SECRET = "the-secret-of-a-pool-that-holds-no-data";
 
     static final String ACCESS_FILE = """
@@ -30,25 +31,29 @@ record TrainingRequests(List<String> setUp, List<String> workload) {
     private static final int KEYS = 2_000;
 
     static TrainingRequests load() throws IOException {
+        return load("requests", SECRET);
+    }
+
+    static TrainingRequests load(String name, String secret) throws IOException {
         List<String> setUp = new ArrayList<>();
         List<String> workload = new ArrayList<>();
         Random random = new Random(1);
-        for (String template : templates()) {
+        for (String template : templates(name)) {
             String[] fields = template.split("\\s+", 3);
             if (fields[0].equals("once")) {
-                setUp.add(signed(fields[1], fill(fields[2], random)));
+                setUp.add(signed(fields[1], fill(fields[2], random), secret));
                 continue;
             }
             for (int i = Integer.parseInt(fields[0]); i > 0; i--) {
-                workload.add(signed(fields[1], fill(fields[2], random)));
+                workload.add(signed(fields[1], fill(fields[2], random), secret));
             }
         }
         Collections.shuffle(workload, random);
         return new TrainingRequests(setUp, workload);
     }
 
-    private static List<String> templates() throws IOException {
-        try (InputStream in = TrainingRequests.class.getResourceAsStream("/training/requests.txt")) {
+    private static List<String> templates(String name) throws IOException {
+        try (InputStream in = TrainingRequests.class.getResourceAsStream("/training/" + name + ".txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replaceAll("\n +", " ")
                     .lines()
@@ -62,7 +67,7 @@ record TrainingRequests(List<String> setUp, List<String> workload) {
                 .replace("$TEXT", "x".repeat(1 + random.nextInt(1_500)));
     }
 
-    private static String signed(String operation, String body) {
+    private static String signed(String operation, String body, String secret) {
         SdkHttpRequest request = SdkHttpRequest.builder()
                 .method(SdkHttpMethod.POST)
                 .uri(URI.create("http://localhost/"))
@@ -72,10 +77,10 @@ record TrainingRequests(List<String> setUp, List<String> workload) {
         StringBuilder head = new StringBuilder("POST / HTTP/1.1\r\n");
         AwsV4HttpSigner.create()
                 .sign(signing -> signing.request(request)
-                        .identity(AwsBasicCredentials.create(KEY_ID, SECRET))
+                        .identity(AwsBasicCredentials.create(KEY_ID, secret))
                         .payload(ContentStreamProvider.fromUtf8String(body))
                         .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "dynamodb")
-                        .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1"))
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, REGION))
                 .request()
                 .forEachHeader((name, values) -> head.append(name + ": " + values.getFirst() + "\r\n"));
         return withBody(head.toString(), body);

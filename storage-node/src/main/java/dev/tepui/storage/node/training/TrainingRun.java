@@ -91,7 +91,8 @@ public final class TrainingRun {
         Files.createDirectories(directory.resolve("objects"));
         Files.writeString(directory.resolve("access.json"), TrainingRequests.ACCESS_FILE);
         List<Node> nodes = ZONES.stream()
-                .map(zone -> new Node(Configuration.from(environment(zone))))
+                .map(zone -> Configuration.from(environment(zone)))
+                .map(configuration -> new Node(configuration, RequestWarmUp.of(configuration)))
                 .toList();
         nodes.forEach(Node::start);
         for (String zone : ZONES) {
@@ -131,6 +132,7 @@ public final class TrainingRun {
                 "TEPUI_PORT_ADMIN", Integer.toString(adminPort)));
         // Transactions across groups have their own code.
         environment.put("TEPUI_GROUPS", "3");
+        environment.put("TEPUI_WARM_UP_SECONDS", "1");
         // One member has neither authentication nor TLS, so that the profiles cover both modes.
         if (!zone.equals(ZONES.getLast())) {
             environment.put(

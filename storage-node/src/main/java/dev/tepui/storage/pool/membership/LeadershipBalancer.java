@@ -20,8 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transfers Raft leadership, in one direction at a time. While this node serves, it transfers leadership to the
- * preferred members, so that every zone leads equally many groups and no member leads all the busy ones. When this node
- * stops, it drains all its leaderships.
+ * preferred members, one group a second. When this node stops, it drains all its leaderships.
  *
  * <p>A leadership is transferred only after this node has held it for a while and the preferred member reports ready.
  * Otherwise a member that has just returned would get its groups before it is stable, and lose them again.
@@ -33,9 +32,6 @@ public final class LeadershipBalancer {
 
     /** How long a drained node stays out of service if it is not stopped. */
     static final long DRAINED_MILLIS = 60_000;
-
-    /** A transfer delays the group's writes by a few milliseconds, so only a few run at once. */
-    private static final int MOVES_AT_ONCE = 4;
 
     /** Chooses the preferred leader of each group. */
     @FunctionalInterface
@@ -119,7 +115,7 @@ public final class LeadershipBalancer {
         long now = parts.scheduler().nowMillis();
         Placement placement = parts.placement().get();
         PreferredLeaders byNumber = PreferredLeaders.of(placement);
-        int moves = 0;
+        boolean hasMoved = false;
         for (Replica replica : parts.consensus().replicas()) {
             if (!replica.isLeader() || !placement.knows(replica.group())) {
                 leadingSinceMillis.remove(replica.group());
@@ -130,8 +126,8 @@ public final class LeadershipBalancer {
                     .leader(placement, byNumber, replica.group())
                     .filter(member -> !member.equals(parts.self()));
             boolean mayMove = preferred.isPresent() && now - since >= STEADY_MILLIS && ready.getAsBoolean();
-            if (mayMove && moves < MOVES_AT_ONCE && canTake(placement, replica, preferred.get())) {
-                moves++;
+            if (mayMove && !hasMoved && canTake(placement, replica, preferred.get())) {
+                hasMoved = true;
                 // Whatever the outcome, wait before the next attempt.
                 leadingSinceMillis.put(replica.group(), now);
                 move(replica, preferred.get());

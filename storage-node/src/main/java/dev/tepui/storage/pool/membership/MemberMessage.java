@@ -61,7 +61,7 @@ final class MemberMessage {
      *
      * @param formed whether the responder belongs to a bootstrapped pool
      * @param started whether any group of the pool has had a leader, as far as the responder knows
-     * @param ready whether the responder is serving
+     * @param ready whether the responder accepts leadership
      */
     record Response(Status status, String text, String poolId, boolean formed, boolean started, boolean ready) {
         static Response of(Status status, String text) {
