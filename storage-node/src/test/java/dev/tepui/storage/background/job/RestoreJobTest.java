@@ -45,6 +45,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -112,6 +113,26 @@ class RestoreJobTest {
         assertThat(job().status()).isEqualTo(Job.Status.RUNNING);
         store.failWith(null);
         awaitOpen();
+    }
+
+    @Test
+    void shouldLoadOnePartAtATime() {
+        begin();
+        Set<Thread> loaders = ConcurrentHashMap.newKeySet();
+        AtomicInteger attempts = new AtomicInteger();
+        archive();
+        pool.fail(() -> {
+            loaders.add(Thread.currentThread());
+            attempts.incrementAndGet();
+            return new Groups.UnavailableException("no leader");
+        });
+
+        jobs.start();
+
+        await().atMost(PATIENCE).until(() -> attempts.get() > 12);
+        assertThat(loaders)
+                .filteredOn(thread -> thread.getName().startsWith("job-"))
+                .hasSize(1);
     }
 
     @Test
