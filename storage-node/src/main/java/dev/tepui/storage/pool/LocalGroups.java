@@ -387,6 +387,11 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     }
 
     @Override
+    public boolean readsFromDisk(int table) {
+        return prefetcher.isWorthwhile(table);
+    }
+
+    @Override
     public void prefetch(int group, Command command) {
         Local local = local(group);
         if (local != null) {

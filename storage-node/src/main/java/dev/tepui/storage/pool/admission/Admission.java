@@ -225,7 +225,7 @@ public final class Admission {
         }
         state.waits.record(Math.max(0, now - ticket.arrivedNanos));
         if (ticket.gate != Gate.READERS) {
-            budget.recordRequest(now);
+            budget.recordRequest(now, ticket.cost);
         }
     }
 

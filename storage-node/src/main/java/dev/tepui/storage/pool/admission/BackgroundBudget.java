@@ -19,6 +19,12 @@ public final class BackgroundBudget {
 
     private static final double GROWTH = 1.1;
 
+    /** The share of a member that a backfill may use beside the lightest client, even if that delays its requests. */
+    private static final double SPARE_SHARE = 0.25;
+
+    /** The estimated cost of a request omits most of its fixed costs, which are high at a low rate. */
+    private static final int CLIENT_COST_FACTOR = 3;
+
     /** Short work, such as a step on a small table, does not wait. */
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -60,17 +66,21 @@ public final class BackgroundBudget {
     }
 
     private final Timing timing;
+    private final int memberCpus;
     private final double ceilingCpus;
+    private final AtomicLong clientMicros = new AtomicLong();
     private final Map<Work, Totals> totals = new EnumMap<>(Work.class);
     private final Account shared;
     private final Map<Work, Account> urgent = new EnumMap<>(Work.class);
     private volatile long requestNanos;
     private double cpus;
+    private double spareCpus;
     private boolean wasUsed;
 
     /** Creates the budget of a member that has this many CPUs. */
     public BackgroundBudget(Timing timing, int memberCpus) {
         this.timing = timing;
+        this.memberCpus = memberCpus;
         ceilingCpus = memberCpus / 2.0;
         cpus = ceilingCpus;
         long now = timing.nowNanos();
@@ -116,8 +126,9 @@ public final class BackgroundBudget {
         long now = timing.nowNanos();
         long waitMillis = 0;
         if (isLimited() && work != Work.MIGRATION_STREAM) {
-            long price = (long) (TimeUnit.MICROSECONDS.toNanos(micros) / cpus / urgency);
-            long debt = (urgency >= URGENT ? urgent.get(work) : shared).charge(now, price);
+            double shares = work == Work.BACKFILL ? Math.max(urgency, spareCpus / cpus) : urgency;
+            long price = (long) (TimeUnit.MICROSECONDS.toNanos(micros) / cpus / shares);
+            long debt = (shares >= URGENT ? urgent.get(work) : shared).charge(now, price);
             waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
             wasUsed |= micros > 0;
         }
@@ -165,7 +176,8 @@ public final class BackgroundBudget {
         }
     }
 
-    void recordRequest(long nowNanos) {
+    void recordRequest(long nowNanos, long micros) {
+        clientMicros.addAndGet(micros);
         requestNanos = nowNanos;
     }
 
@@ -178,6 +190,8 @@ public final class BackgroundBudget {
     synchronized void advance(long elapsed, Delays.Summary delays, boolean hasWaitingRequests) {
         boolean isLate = hasWaitingRequests || delays.areManyLate();
         cpus = Math.clamp(isLate ? cpus / 2 : cpus * Math.pow(GROWTH, elapsed), FLOOR_CPUS, ceilingCpus);
+        double clientCpus = clientMicros.getAndSet(0) / (1e3 * Admission.INTERVAL_MILLIS * elapsed);
+        spareCpus = hasWaitingRequests ? 0 : SPARE_SHARE * memberCpus - CLIENT_COST_FACTOR * clientCpus;
         wasUsed = false;
     }
 }

@@ -8,6 +8,9 @@ public final class Costs {
     /** The highest cost of a request whose latency is mostly delay, and not its own work. */
     public static final long SMALL = 250;
 
+    /** A read from the disk that applying waits for, and with it the writes of other tables. */
+    static final long DISK_READ = 300;
+
     private static final long READ = 25;
     private static final long READ_ITEM = 5;
     private static final int READ_BYTES_PER_MICRO = 250;

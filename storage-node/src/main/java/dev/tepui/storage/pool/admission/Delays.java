@@ -5,6 +5,10 @@ package dev.tepui.storage.pool.admission;
  * learned only while the member is calm, so that a long overload does not become usual. Not thread-safe.
  */
 final class Delays {
+    /** Beside a heavy table, the latency of a light one settles near its target, which is therefore tighter. */
+    private static final double LIGHT_FACTOR = 1.5;
+
+    private static final long LIGHT_SLACK_NANOS = 1_000_000;
     private static final double FALL_WEIGHT = 0.1;
 
     /** Slow, because a request can also be delayed by what other members admit. */
@@ -74,7 +78,9 @@ final class Delays {
     }
 
     private long targetNanos(boolean isLight) {
-        return (long) (2 * (isLight ? Math.max(usualNanos, usualLightNanos) : usualNanos)) + gate.slackNanos();
+        return isLight
+                ? (long) (LIGHT_FACTOR * Math.max(usualNanos, usualLightNanos)) + LIGHT_SLACK_NANOS
+                : (long) (2 * usualNanos) + gate.slackNanos();
     }
 
     private static double learn(double usual, double mean, boolean wasCalm) {

@@ -67,6 +67,11 @@ public record Demand(Kind kind, int table, int key, long cost, int bytes, boolea
         return new Demand(kind, table, kind.key, kind.firstEstimate, 0, false);
     }
 
+    /** Returns a copy for a write that must first read this many items from the disk. */
+    public Demand withDiskReads(int items) {
+        return items == 0 ? this : new Demand(kind, table, key, cost + items * Costs.DISK_READ, bytes, provisioned);
+    }
+
     /** Returns a copy with the given priority. */
     public Demand withProvisioned(boolean isProvisioned) {
         return isProvisioned == provisioned ? this : new Demand(kind, table, key, cost, bytes, isProvisioned);

@@ -55,17 +55,20 @@ final class LocalExecution {
         }
         time.enter(Phase.ADMISSION);
         long itemBytes = hasExpressions(command) ? request.length : 0;
+        int diskReads = 0;
         for (Command.OfItem write : admittedWrites(command)) {
-            itemBytes += parts.local()
-                    .recentItemBytes(leader.group(), write.write().key().table());
+            int table = write.write().key().table();
+            itemBytes += parts.local().recentItemBytes(leader.group(), table);
+            diskReads += parts.local().readsFromDisk(table) ? 1 : 0;
         }
+        Demand charged = demand.withDiskReads(diskReads);
         return backlog.submit(
                 demand.table(),
                 leader.group(),
                 itemBytes,
                 () -> admitted(
                         Gate.PROPOSALS,
-                        demand,
+                        charged,
                         cost -> proposeNow(leader, command, request, time),
                         outcome -> outcome instanceof Replica.Applied ? 0 : -1));
     }

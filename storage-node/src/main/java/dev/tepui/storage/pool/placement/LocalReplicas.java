@@ -35,6 +35,11 @@ public interface LocalReplicas {
         return 0;
     }
 
+    /** Whether applying the writes of a table currently waits for the disk. */
+    default boolean readsFromDisk(int table) {
+        return false;
+    }
+
     /** Starts to load what a command that this member is about to propose will read. */
     default void prefetch(int group, Command command) {}
 

@@ -89,4 +89,16 @@ class BackgroundBudgetTest {
         assertThat(cpusOf(Work.SNAPSHOT)).isCloseTo(4 * BackgroundBudget.FLOOR_CPUS, withinPercentage(5));
         assertThat(cpusOf(Work.BACKFILL)).isCloseTo(BackgroundBudget.FLOOR_CPUS, withinPercentage(5));
     }
+
+    @Test
+    void shouldLetOnlyABackfillUseWhatALightClientLeavesIdle() {
+        SimulatedMember.Client light = member.writer(1, 1).openLoop(100);
+        member.time.pass(2_000);
+        light.withLatency(40);
+        run(Work.BACKFILL, 1);
+        member.time.pass(1_000);
+
+        assertThat(budget.cpus()).isEqualTo(BackgroundBudget.FLOOR_CPUS);
+        assertThat(cpusOf(Work.BACKFILL)).isGreaterThan(1.8 * BackgroundBudget.FLOOR_CPUS);
+    }
 }

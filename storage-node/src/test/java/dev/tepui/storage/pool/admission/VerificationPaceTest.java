@@ -21,7 +21,7 @@ class VerificationPaceTest implements Timing {
 
         for (int step = 0; step < 100; step++) {
             if (hasClients) {
-                budget.recordRequest(nowNanos());
+                budget.recordRequest(nowNanos(), 0);
             }
             pacer.pace(10_000);
         }
