@@ -64,7 +64,7 @@ class ChangesUnderFaultsTest {
                 cluster.awaitAllMembersReady();
                 watch.awaitMoreWrites();
             }
-            watch.awaitThat("every zone leads its share of the groups", cluster::areLeadersSpread);
+            watch.awaitThat("the preferred members lead", cluster::areLeadersPreferred);
             Map<String, Set<String>> leaders = cluster.leaders();
             await("no unnecessary leadership transfer occurs")
                     .during(CALM)
@@ -80,9 +80,9 @@ class ChangesUnderFaultsTest {
         watch(cluster, "operator-killed", (faults, watch) -> {
             cluster.cluster().killOperator();
             watch.awaitMoreWrites();
-            cluster.killZone("c");
+            cluster.killZone("a");
             watch.awaitMoreWrites();
-            cluster.restoreZone("c");
+            cluster.restoreZone("a");
             watch.awaitMoreWrites();
         });
     }
@@ -117,7 +117,8 @@ class ChangesUnderFaultsTest {
     @ClusterTest
     void shouldLoseNothingWhenAClockJumps(TestCluster cluster) throws InterruptedException {
         watch(cluster, "clock-set", (faults, watch) -> {
-            String zone = faults.leadingZone();
+            // The preferred leader, which leads again after this restart.
+            String zone = "a";
             faults.giveClock(zone);
             watch.writeThrough(zone);
             watch.awaitThat(

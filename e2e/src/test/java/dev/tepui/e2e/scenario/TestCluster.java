@@ -24,7 +24,6 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -226,13 +225,10 @@ final class TestCluster {
         return LocalCluster.ZONES.stream().collect(Collectors.toMap(zone -> zone, this::groupsLedIn));
     }
 
-    /**
-     * Whether every group and the catalogue have a leader, and the leader counts of the zones differ by at most one.
-     */
-    boolean areLeadersSpread() {
-        IntSummaryStatistics led =
-                leaders().values().stream().mapToInt(Set::size).summaryStatistics();
-        return led.getSum() == pool().getStatus().getReplicationGroups() + 1 && led.getMax() - led.getMin() <= 1;
+    /** Whether the first zone leads all data groups, and the last one the catalogue. */
+    boolean areLeadersPreferred() {
+        return groupsLedIn("a").size() == pool().getStatus().getReplicationGroups()
+                && groupsLedIn("c").size() == 1;
     }
 
     /** Whether every group and the catalogue have a leader in another zone. */

@@ -51,7 +51,7 @@ class TimeToLiveTest {
                 late.put("late-" + i, now() + 10 + i);
                 put(client, name, "late-" + i, late.get("late-" + i));
             }
-            cluster.killZone("b");
+            cluster.killZone("a");
             late.forEach((key, expires) -> {
                 await().atMost(PATIENCE).until(() -> now() >= expires - 2);
                 // On a slow machine, some extensions come too late.
@@ -60,7 +60,7 @@ class TimeToLiveTest {
             await("expired items are deleted")
                     .atMost(PATIENCE)
                     .until(() -> keys(client, name).equals(prolonged));
-            cluster.restoreZone("b");
+            cluster.restoreZone("a");
             cluster.awaitAllMembersReady();
 
             assertThat(prolonged).as("items that got more time just before").isNotEmpty();
@@ -70,7 +70,7 @@ class TimeToLiveTest {
             assertThat(status.attributeName()).isEqualTo("expires");
             assertThat(Instant.parse(status.lastSweepTime())).isBefore(Instant.now());
         } finally {
-            cluster.restoreZone("b");
+            cluster.restoreZone("a");
             cluster.awaitAllMembersReady();
         }
         cluster.delete(name);

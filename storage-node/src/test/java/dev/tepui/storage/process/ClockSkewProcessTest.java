@@ -53,9 +53,9 @@ class ClockSkewProcessTest {
         // The member trims ten times per retention period.
         try (PoolOfProcesses pool = new PoolOfProcesses(root, List.of("a", "b", "c"))
                 .with("TEPUI_STREAM_RETENTION_SECONDS", "150")
-                .withInZone("b", clockAhead())) {
+                .withInZone("a", clockAhead())) {
             pool.form();
-            NodeProcess skewed = pool.nodes.get(1);
+            NodeProcess skewed = pool.nodes.getFirst();
             await().atMost(PATIENCE).until(() -> skewed.metric("tepui_clock_ahead_seconds") > 24 * 3_600);
             await().atMost(PATIENCE).until(skewed::leadsADataGroup);
             String stream = createTableWithItems(skewed);

@@ -55,20 +55,20 @@ class PoolProcessTest {
     @Test
     void shouldLoseNothingWhenANodeIsKilledReturnsAndLosesItsDisk() throws Exception {
         pool.createTable();
-        await().atMost(PATIENCE).until(() -> leaders().size() == 3);
+        await().atMost(PATIENCE).until(() -> leaders().size() == 2);
         AscendingWriter writer = new AscendingWriter(nodes).start();
         writer.awaitMore(150);
 
-        nodes.get(1).kill();
-        writer.avoided.add(1);
+        nodes.get(0).kill();
+        writer.avoided.add(0);
         long killed = System.nanoTime();
         writer.awaitMore(50);
         System.out.printf("50 writes after kill -9 within %d ms%n", (System.nanoTime() - killed) / 1_000_000);
 
-        DamagedFiles.flipMiddleByte(nodes.get(1).raftLog());
-        nodes.get(1).start();
-        pool.awaitReady(nodes.get(1));
-        assertThat(nodes.get(1).log())
+        DamagedFiles.flipMiddleByte(nodes.get(0).raftLog());
+        nodes.get(0).start();
+        pool.awaitReady(nodes.get(0));
+        assertThat(nodes.get(0).log())
                 .contains("the Raft log is damaged and has lost durable entries")
                 .contains("joined a group as a voter group=0");
         writer.avoided.clear();

@@ -55,7 +55,7 @@ class RecoveryProcessTest {
                                     .getInteger("status")
                             == 200);
             for (int round = 0; round < ROUNDS; round++) {
-                NodeProcess killed = pool.nodes.get(random.nextInt(pool.nodes.size()));
+                NodeProcess killed = pool.nodes.get(round % pool.nodes.size());
                 round(pool, killed, round, random);
                 if (round + 1 < ROUNDS) {
                     killed.start();

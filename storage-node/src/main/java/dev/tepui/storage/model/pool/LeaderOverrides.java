@@ -19,17 +19,20 @@ import java.util.stream.IntStream;
  * @param shifts the overrides by group; one is ignored unless its group is settled in that cell
  */
 public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
-    /** No overrides: every group has the preferred leader for its number. */
+    /** No overrides: every group has its preferred leader. */
     public static final LeaderOverrides NONE = new LeaderOverrides(new TreeMap<>());
 
-    /** A member transfers leadership of a group when the groups that it leads exceed this load. */
+    /**
+     * The leaders of a cell are spread above this load. It is a mean over the members, and the leader may have all of
+     * it.
+     */
     private static final double BUSY = 0.3;
 
     /** The receiving member must stay clearly less loaded, including that group, because loads are never exact. */
     private static final double IMPROVEMENT_FACTOR = 0.85;
 
     /** Transferring a group with less load than this relieves no member. */
-    private static final double NEGLIGIBLE_LOAD = 0.05;
+    private static final double NEGLIGIBLE_LOAD = 0.001;
 
     /**
      * The location of a group's leader.
@@ -68,7 +71,7 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
     }
 
     /**
-     * Returns the next overrides. It adds one in each cell where that is worthwhile, and removes those that are ignored
+     * Returns the next overrides. It spreads the leaders of each busy cell, and removes the overrides that are ignored
      * or whose cell is lightly loaded. Nothing changes while groups move.
      */
     public LeaderOverrides next(Placement placement, GroupLoads loads) {
@@ -84,12 +87,15 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
                 .removeIf(entry -> !isInForce(placement, entry.getKey(), entry.getValue())
                         || entry.getValue().cell() >= carried.length
                         || carried[entry.getValue().cell()] < BUSY / 2);
-        LeaderOverrides present = new LeaderOverrides(kept);
+
         PreferredLeaders byNumber = PreferredLeaders.of(placement);
         for (int cell = 0; cell < carried.length; cell++) {
-            if (carried[cell] > BUSY) {
-                present.nextOverride(placement, byNumber, loads, cell)
-                        .ifPresent(shift -> kept.put(shift.getKey(), shift.getValue()));
+            while (carried[cell] > BUSY) {
+                var shift = new LeaderOverrides(kept).nextOverride(placement, byNumber, loads, cell);
+                if (shift.isEmpty()) {
+                    break;
+                }
+                kept.put(shift.get().getKey(), shift.get().getValue());
             }
         }
         return new LeaderOverrides(kept);
@@ -108,9 +114,7 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
         Comparator<Integer> byLoad = Comparator.comparingDouble(zone -> led[zone]);
         int busiest = IntStream.range(0, led.length).boxed().max(byLoad).orElseThrow();
         int idlest = IntStream.range(0, led.length).boxed().min(byLoad).orElseThrow();
-        if (led[busiest] <= BUSY) {
-            return Optional.empty();
-        }
+
         return groups.stream()
                 .filter(group -> loads.of(group) >= NEGLIGIBLE_LOAD
                         && leader(placement, byNumber, group).equals(members.get(busiest)))

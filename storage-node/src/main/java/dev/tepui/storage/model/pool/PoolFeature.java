@@ -73,6 +73,8 @@ public enum PoolFeature {
     FORWARDED_TIMES(14),
     /** Transactions and backfills limit the stored items that one log entry copies. */
     BOUNDED_ENTRIES(14),
+    /** One member is the preferred leader of all groups of its cell. */
+    LEADERS_TOGETHER(14),
     MEMBER_CHANGES(14, "Zones and members can change"),
     TENANTS(14, "The pool can be shared");
 

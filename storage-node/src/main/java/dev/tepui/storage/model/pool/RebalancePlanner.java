@@ -54,8 +54,7 @@ public record RebalancePlanner(int group, int to) {
      * Rule 3 makes none of them busier than the fullest cell, so rules 3 and 4 never undo each other's moves.
      *
      * <p>A group that is sent back is already moving and must not wait for its own arrival, which may never happen if
-     * members of its destination cell are lost. The last group of a cell leaves first, so that the others keep their
-     * preferred leaders ({@link PreferredLeaders}).
+     * members of its destination cell are lost.
      */
     public static Optional<RebalancePlanner> next(Placement placement, GroupLoads loads, int atOnce) {
         if (placement.change() != null) {

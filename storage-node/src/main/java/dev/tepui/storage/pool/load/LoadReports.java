@@ -130,7 +130,9 @@ public final class LoadReports {
     public Optional<Member> leader(Placement placement, PreferredLeaders byNumber, int group) {
         long now = parts.scheduler().nowMillis();
         Long shifted = shiftedAtMillis.get(group);
-        return shifted != null && now - shifted < PROPAGATION_MILLIS
+        boolean isPropagating = shifted != null && now - shifted < PROPAGATION_MILLIS;
+        boolean isDisputed = group != Replica.CATALOGUE && !parts.placements().supports(PoolFeature.LEADERS_TOGETHER);
+        return isPropagating || isDisputed
                 ? Optional.empty()
                 : Optional.of(agreed().shifts().leader(placement, byNumber, group));
     }

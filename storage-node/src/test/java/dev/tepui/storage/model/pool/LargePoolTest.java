@@ -56,8 +56,8 @@ class LargePoolTest {
         PreferredLeaders leaders = PreferredLeaders.of(placement);
         IntStream.range(0, placement.places().size()).forEach(group -> led.merge(leaders.of(group), 1, Integer::sum));
         assertThat(led)
-                .hasSize(3 * cells)
-                .allSatisfy((member, groups) -> assertThat(groups).isEqualTo(1));
+                .hasSize(cells)
+                .allSatisfy((member, groups) -> assertThat(groups).isEqualTo(GROUPS_PER_CELL));
         assertThat(moves).as("no group moves twice").isEqualTo(GROUPS_PER_CELL * (cells - 1));
         BinaryWriter written = new BinaryWriter(1 << 10);
         PlacementCodec.put(written, placement);

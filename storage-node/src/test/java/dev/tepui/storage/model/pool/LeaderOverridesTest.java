@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaderOverridesTest {
-    /** By default, groups 0 and 3 have their leader in zone a, group 1 in b, and group 2 in c. */
+    /** By default, all groups have their leader in zone a. */
     private static final Placement FOUR_GROUPS =
             Placement.initial(ScalingPools.members(1), 4).first();
 
@@ -51,8 +51,17 @@ class LeaderOverridesTest {
 
         LeaderOverrides shifts = settled(LeaderOverrides.NONE, FOUR_GROUPS, loads);
 
-        assertThat(shifts.shifts()).hasSize(1);
         assertThat(led(FOUR_GROUPS, shifts, loads).values()).allMatch(carried -> carried < 0.5);
+    }
+
+    @Test
+    void shouldSpreadManySmallGroupsInOneStepOnceTheirCellIsBusy() {
+        Placement placement = Placement.initial(ScalingPools.members(1), 30).first();
+        GroupLoads loads = loads(DoubleStream.generate(() -> 0.011).limit(30).toArray());
+
+        LeaderOverrides shifts = LeaderOverrides.NONE.next(placement, loads);
+
+        assertThat(led(placement, shifts, loads).values()).allMatch(carried -> carried < 0.14);
     }
 
     @Test

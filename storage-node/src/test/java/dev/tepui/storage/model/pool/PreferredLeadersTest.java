@@ -3,9 +3,7 @@ package dev.tepui.storage.model.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.pool.MemberList.Member;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,15 +22,10 @@ class PreferredLeadersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void shouldBeSpreadEvenlyOverTheZonesOfEveryCell(int cells) {
-        Map<String, Integer> led = new HashMap<>();
-        of(Placement.initial(ScalingPools.members(cells), GROUPS))
-                .forEach(member -> led.merge(member.host(), 1, Integer::sum));
-        assertThat(led)
-                .hasSize(3 * cells)
-                .allSatisfy((host, count) -> assertThat(count)
-                        .isEqualTo(4 / cells + (4 % cells == 0 ? 0 : count - 4 / cells))
-                        .isBetween(1, 4));
+    void shouldBeOneMemberOfEachCellInAlternatingZones(int cells) {
+        assertThat(of(Placement.initial(ScalingPools.members(cells), GROUPS)))
+                .extracting(Member::host)
+                .hasSameElementsAs(List.of("a0", "b1", "c2", "a3").subList(0, cells));
     }
 
     @Test

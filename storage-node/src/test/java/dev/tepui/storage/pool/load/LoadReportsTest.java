@@ -47,7 +47,7 @@ class LoadReportsTest {
     private final List<FakeGroup> groups = new ArrayList<>();
     private final Map<String, LoadReports> members = new TreeMap<>();
     private final MachineGroups catalogue = new MachineGroups(GROUPS);
-    private final Placements placements = new Placements(Placement.initial(MEMBERS, GROUPS));
+    private Placements placements = new Placements(Placement.initial(MEMBERS, GROUPS));
 
     /** The total CPU time of each member. */
     private long usedNanos;
@@ -121,8 +121,7 @@ class LoadReportsTest {
     }
 
     /**
-     * By default a0 leads groups 0 and 3. A member that does not know of the override would transfer the leadership
-     * back.
+     * By default a0 leads all groups. A member that does not know of the override would transfer the leadership back.
      */
     @Test
     void shouldSpreadBusyLeadersOnceAllMembersKnowOfIt() {
@@ -145,6 +144,16 @@ class LoadReportsTest {
         assertThat(undecided).isTrue();
         assertThat(leader("a0", 0)).isPresent().isNotEqualTo(leader("a0", 3));
         assertThat(leader("b0", 3)).isPresent().isEqualTo(leader("a0", 3));
+    }
+
+    /** An earlier release prefers other leaders, and would transfer each leadership back. */
+    @Test
+    void shouldLeaveTheLeadersOfDataGroupsAloneDuringAnUpgrade() {
+        placements = new Placements(Placement.initial(MEMBERS, GROUPS));
+        start(MEMBERS.byHost("b0").orElseThrow());
+
+        assertThat(leader("b0", 1)).isEmpty();
+        assertThat(leader("b0", Replica.CATALOGUE)).isEqualTo(MEMBERS.byHost("c0"));
     }
 
     /** The move would stall until the member returns, and block all other moves meanwhile. */

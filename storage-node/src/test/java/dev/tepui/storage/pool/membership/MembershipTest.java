@@ -248,13 +248,13 @@ class MembershipTest {
     @Test
     void shouldBalanceLeadershipsAndTransferThemWhenDraining() throws IOException {
         pool.startServing(ALL);
-        pool.groups.values().forEach(group -> group.lead("a0:1"));
+        pool.groups.values().forEach(group -> group.lead("b0:1"));
         pool.nodes.values().forEach(node -> node.leadership.start());
         pool.time.pass(60_000);
 
         Map<String, Integer> led = new HashMap<>();
         pool.groups.forEach((number, group) -> led.merge(group.leader(), 1, Integer::sum));
-        assertThat(led).hasSize(3);
+        assertThat(led).containsOnlyKeys("a0:1", "c0:1");
         pool.groups.forEach((number, group) -> assertThat(group.leader())
                 .isEqualTo(PreferredLeaders.of(pool.placement).of(number).address()));
 
