@@ -3,6 +3,7 @@ package dev.tepui.cli.serve;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.crd.definition.CreateTableShape;
 import dev.tepui.storage.node.standalone.DeclaredTable.RejectedException;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +33,8 @@ final class AwsDefinitions {
             "TimeToLiveSpecification");
 
     /** These members are omitted if a template computes them. */
-    private static final List<String> OPTIONAL = List.of(
-            "OnDemandThroughput",
-            "PointInTimeRecoverySpecification",
-            "Tags",
-            "TableClass",
-            "DeletionProtectionEnabled");
+    private static final List<String> OPTIONAL =
+            CreateTableShape.withSimpleMembers("OnDemandThroughput", "PointInTimeRecoverySpecification", "Tags");
 
     /** Members of a description or a template that only report a state, or have no effect on this server. */
     private static final List<String> UNUSED = List.of(

@@ -9,17 +9,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Maps between the member names of a CreateTable request (PascalCase) and the field names of a Table's spec
  * (camelCase). The exceptions are abbreviations, and settings of separate API calls, which ACK names differently.
  */
 public final class CreateTableShape {
+    /** The spec fields that are single values and depend on no other setting. */
+    private static final List<String> SIMPLE_FIELDS = List.of("tableClass", "deletionProtectionEnabled");
+
     /**
      * The spec fields that belong to CreateTable, UpdateTimeToLive and UpdateContinuousBackups, plus the replicas in
      * other regions. The remaining fields belong to other calls or are specific to Tepui.
      */
-    public static final List<String> FIELDS = List.of(
+    public static final List<String> FIELDS = withSimpleFields(
             "tableName",
             "attributeDefinitions",
             "keySchema",
@@ -35,8 +39,6 @@ public final class CreateTableShape {
             "continuousBackups",
             "sseSpecification",
             "tags",
-            "tableClass",
-            "deletionProtectionEnabled",
             "resourcePolicy",
             "tableReplicas");
 
@@ -53,6 +55,17 @@ public final class CreateTableShape {
     private static final Set<String> RESOURCE_ONLY_FIELDS = Set.of("kmsMasterKeyRef");
 
     private CreateTableShape() {}
+
+    /** Returns these fields, followed by those that are single values and depend on no other setting. */
+    public static List<String> withSimpleFields(String... fields) {
+        return Stream.concat(Stream.of(fields), SIMPLE_FIELDS.stream()).toList();
+    }
+
+    /** Like {@link #withSimpleFields}, for the members of a request. */
+    public static List<String> withSimpleMembers(String... members) {
+        return Stream.concat(Stream.of(members), SIMPLE_FIELDS.stream().map(CreateTableShape::memberOf))
+                .toList();
+    }
 
     public static String memberOf(String field) {
         return EXCEPTIONS.getOrDefault(field, Character.toUpperCase(field.charAt(0)) + field.substring(1));

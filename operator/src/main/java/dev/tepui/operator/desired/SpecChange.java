@@ -27,16 +27,14 @@ public record SpecChange(ObjectNode patch, List<SpecField> fields) {
     private static final String VALUE = "value";
 
     /** Fields of a spec that UpdateTable, UpdateTimeToLive and UpdateContinuousBackups change. */
-    private static final List<String> SETTINGS = List.of(
+    private static final List<String> SETTINGS = CreateTableShape.withSimpleFields(
             "billingMode",
             "provisionedThroughput",
             "onDemandThroughput",
             "warmThroughput",
             "streamSpecification",
             "timeToLive",
-            "continuousBackups",
-            "tableClass",
-            "deletionProtectionEnabled");
+            "continuousBackups");
 
     public SpecChange {
         fields = List.copyOf(fields);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.crd.definition.CreateTableShape;
 import dev.tepui.crd.definition.UsedAttributes;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Set;
  */
 final class UnmanagedSettings {
     /** The definition members that are valid regardless of the other members. */
-    private static final List<String> INDEPENDENT = List.of("DeletionProtectionEnabled", "TableClass", "Tags");
+    private static final List<String> INDEPENDENT = CreateTableShape.withSimpleMembers("Tags");
 
     private static final String ON_DEMAND_THROUGHPUT = "OnDemandThroughput";
     private static final String GLOBAL_INDEXES = "GlobalSecondaryIndexes";

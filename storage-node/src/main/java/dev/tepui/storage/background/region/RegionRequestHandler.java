@@ -185,7 +185,7 @@ public final class RegionRequestHandler implements RegionHost {
         if (!table.definition().replicas().contains(region)) {
             return rejected(Kind.VALIDATION, ReplicaErrors.unknownPeers(parts.here()));
         }
-        if (table.definition().options().deletionProtection()) {
+        if (table.definition().options().simple().deletionProtection()) {
             return rejected(Kind.VALIDATION, ReplicaErrors.deletionProtected(table.name(), parts.here()));
         }
         return parts.last()

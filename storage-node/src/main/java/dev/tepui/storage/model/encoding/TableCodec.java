@@ -6,6 +6,7 @@ import dev.tepui.storage.model.table.Consumers;
 import dev.tepui.storage.model.table.ContinuousBackups;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.GlobalIndexes;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
@@ -245,7 +246,8 @@ public final class TableCodec {
         }
         out.putCode(EnumCodes.BILLING_MODE, definition.billingMode());
         IndexCodec.putThroughput(out, definition.provisionedThroughput());
-        out.putBoolean(options.deletionProtection()).putOptionalString(options.tableClass());
+        out.putBoolean(options.simple().deletionProtection())
+                .putOptionalString(options.simple().tableClass());
         IndexCodec.putThroughput(out, options.onDemandThroughput());
         putTags(out, options.tags());
         IndexCodec.putThroughput(out, options.warmThroughput());
@@ -270,8 +272,9 @@ public final class TableCodec {
                 in.getCode(EnumCodes.BILLING_MODE),
                 IndexCodec.getThroughput(in),
                 new Options(
-                        in.getBoolean(),
-                        in.getOptionalString(),
+                        SimpleSettings.NONE
+                                .withDeletionProtection(in.getBoolean())
+                                .withTableClass(in.getOptionalString()),
                         IndexCodec.getThroughput(in),
                         getTags(in),
                         IndexCodec.getThroughput(in),
@@ -306,10 +309,10 @@ public final class TableCodec {
         IndexCodec.putThroughput(out, change.capacity().provisionedThroughput());
         IndexCodec.putThroughput(out, change.capacity().onDemandThroughput());
         IndexCodec.putThroughput(out, change.capacity().warmThroughput());
-        out.putOptionalString(change.tableClass());
-        out.putBoolean(change.deletionProtection() != null);
-        if (change.deletionProtection() != null) {
-            out.putBoolean(change.deletionProtection());
+        out.putOptionalString(change.simple().tableClass());
+        out.putBoolean(change.simple().deletionProtection() != null);
+        if (change.simple().deletionProtection() != null) {
+            out.putBoolean(change.simple().deletionProtection());
         }
         putTags(out, change.tags().added());
         out.putStrings(change.tags().removedKeys());
@@ -331,8 +334,9 @@ public final class TableCodec {
                 .provisionedThroughput(IndexCodec.getThroughput(in))
                 .onDemandThroughput(IndexCodec.getThroughput(in))
                 .warmThroughput(IndexCodec.getThroughput(in))
-                .tableClass(in.getOptionalString())
-                .deletionProtection(in.getBoolean() ? in.getBoolean() : null)
+                .simple(SimpleSettings.NONE
+                        .withTableClass(in.getOptionalString())
+                        .withDeletionProtection(in.getBoolean() ? in.getBoolean() : null))
                 .tags(getTags(in))
                 .removedTags(IndexCodec.list(in, BinaryReader::getString))
                 .stream(getSpecification(in))

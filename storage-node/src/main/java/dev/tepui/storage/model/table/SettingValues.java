@@ -51,7 +51,7 @@ final class SettingValues {
         values.put(
                 CAPACITY,
                 new Capacity(table.billingMode(), table.provisionedThroughput(), options.onDemandThroughput()));
-        values.put(TABLE_CLASS, new TableClass(options.tableClass()));
+        values.put(TABLE_CLASS, new TableClass(options.simple().tableClass()));
         if (options.timeToLive() != null) {
             values.put(TIME_TO_LIVE, new Expiry(options.timeToLive()));
         }
@@ -109,7 +109,7 @@ final class SettingValues {
             }
         }
         Options options = Options.NONE
-                .withTableClass(((TableClass) values.get(TABLE_CLASS)).name())
+                .withSimple(SimpleSettings.NONE.withTableClass(((TableClass) values.get(TABLE_CLASS)).name()))
                 .withOnDemandThroughput(capacity.onDemand())
                 .withTimeToLive(values.get(TIME_TO_LIVE) instanceof Expiry(var specification) ? specification : null);
         TableDefinition table = new TableDefinition(

@@ -37,7 +37,9 @@ public record SharedSettings(TableDefinition definition) {
                 table,
                 indexes,
                 table,
-                options.tableClass() == null ? STANDARD : options.tableClass(),
+                options.simple().tableClass() == null
+                        ? STANDARD
+                        : options.simple().tableClass(),
                 table.timeToLiveAttribute() == null ? null : options.timeToLive());
     }
 
@@ -61,7 +63,7 @@ public record SharedSettings(TableDefinition definition) {
                 capacity.billingMode(),
                 capacity.provisionedThroughput(),
                 Options.NONE
-                        .withTableClass(tableClass)
+                        .withSimple(SimpleSettings.NONE.withTableClass(tableClass))
                         .withOnDemandThroughput(maxima(capacity.options().onDemandThroughput()))
                         .withTimeToLive(timeToLive));
         TableDefinition plain = global.withVectorIndexes(plain(keys.options().vectorIndexes()));
@@ -157,7 +159,7 @@ public record SharedSettings(TableDefinition definition) {
     }
 
     private String tableClass() {
-        return definition.options().tableClass();
+        return definition.options().simple().tableClass();
     }
 
     private TimeToLiveSpecification timeToLive() {
@@ -266,7 +268,8 @@ public record SharedSettings(TableDefinition definition) {
                         isProvisioned || Objects.equals(onDemand(), wanted.onDemand())
                                 ? null
                                 : Objects.requireNonNullElse(wanted.onDemand(), NO_MAXIMUM))
-                .tableClass(tableClass().equals(wanted.tableClass()) ? null : wanted.tableClass())
+                .simple(SimpleSettings.NONE.withTableClass(
+                        tableClass().equals(wanted.tableClass()) ? null : wanted.tableClass()))
                 .indexes(updates)
                 .build();
     }

@@ -16,6 +16,7 @@ import java.util.Map;
  * is idempotent. Create one with {@link #builder}.
  *
  * @param capacity the capacity change; never null
+ * @param simple the values to set; never null
  * @param tags the tag change; never null
  * @param stream the stream specification; null for no change
  * @param indexes the changes to global secondary indexes and vector indexes; possibly empty, never null
@@ -28,8 +29,7 @@ import java.util.Map;
  */
 public record TableChange(
         CapacityChange capacity,
-        String tableClass,
-        Boolean deletionProtection,
+        SimpleSettings simple,
         TagChange tags,
         StreamSpecification stream,
         List<IndexChange> indexes,
@@ -182,8 +182,7 @@ public record TableChange(
                 capacity.modeAfter(present),
                 onDemand ? null : merged(capacity.provisionedThroughput(), present.provisionedThroughput(), 0),
                 new Options(
-                        deletionProtection == null ? options.deletionProtection() : deletionProtection,
-                        tableClass == null ? options.tableClass() : tableClass,
+                        simple.or(options.simple()),
                         onDemand
                                 ? merged(capacity.onDemandThroughput(), options.onDemandThroughput(), NO_MAXIMUM)
                                 : null,

@@ -13,8 +13,7 @@ public final class TableChangeBuilder {
     private Throughput provisionedThroughput;
     private Throughput onDemandThroughput;
     private Throughput warmThroughput;
-    private String tableClass;
-    private Boolean deletionProtection;
+    private SimpleSettings simple = SimpleSettings.NONE;
     private List<Tag> tags = List.of();
     private List<String> removedTags = List.of();
     private StreamSpecification stream;
@@ -35,8 +34,7 @@ public final class TableChangeBuilder {
         warmThroughput = change.capacity().warmThroughput();
         tags = change.tags().added();
         removedTags = change.tags().removedKeys();
-        tableClass = change.tableClass();
-        deletionProtection = change.deletionProtection();
+        simple = change.simple();
         stream = change.stream();
         indexes = change.indexes();
         attributes = change.attributes();
@@ -67,13 +65,8 @@ public final class TableChangeBuilder {
         return this;
     }
 
-    public TableChangeBuilder tableClass(String value) {
-        tableClass = value;
-        return this;
-    }
-
-    public TableChangeBuilder deletionProtection(Boolean value) {
-        deletionProtection = value;
+    public TableChangeBuilder simple(SimpleSettings value) {
+        simple = value;
         return this;
     }
 
@@ -130,8 +123,7 @@ public final class TableChangeBuilder {
     public TableChange build() {
         return new TableChange(
                 new CapacityChange(billingMode, provisionedThroughput, onDemandThroughput, warmThroughput),
-                tableClass,
-                deletionProtection,
+                simple,
                 new TagChange(tags, removedTags),
                 stream,
                 indexes,

@@ -181,7 +181,7 @@ public record TableDefinition(
     /**
      * The table settings that do not affect where items are stored.
      *
-     * @param tableClass STANDARD, STANDARD_INFREQUENT_ACCESS or null
+     * @param simple completed with the defaults
      * @param onDemandThroughput the maxima in request units, −1 for no maximum; null when not given
      * @param tags possibly empty, never null
      * @param warmThroughput the requested units per second, 0 if not requested; null when not given
@@ -195,8 +195,7 @@ public record TableDefinition(
      */
     @RecordBuilder
     public record Options(
-            boolean deletionProtection,
-            String tableClass,
+            SimpleSettings simple,
             Throughput onDemandThroughput,
             List<Tag> tags,
             Throughput warmThroughput,
@@ -209,8 +208,14 @@ public record TableDefinition(
             List<InsightsSetting> insights)
             implements TableDefinitionOptionsBuilder.With {
         /** Specifies nothing. */
-        public static final Options NONE =
-                new Options(false, null, null, List.of(), null, null, null, null, null, null, null, null);
+        public static final Options NONE = TableDefinitionOptionsBuilder.builder()
+                .simple(SimpleSettings.NONE)
+                .tags(List.of())
+                .build();
+
+        public Options {
+            simple = simple.or(SimpleSettings.DEFAULTS);
+        }
     }
 
     /** Returns the view type of the table's stream, or null if it has none. */
@@ -274,8 +279,7 @@ public record TableDefinition(
                 other.billingMode(),
                 other.provisionedThroughput(),
                 new Options(
-                        wanted.deletionProtection(),
-                        wanted.tableClass(),
+                        wanted.simple(),
                         wanted.onDemandThroughput(),
                         wanted.tags(),
                         maxThroughput(wanted.warmThroughput(), options.warmThroughput()),

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.pool.PoolMember;
@@ -61,11 +62,13 @@ record CatalogueEraser(PoolMember pool, TableSettler settler) {
         if (table.status() == Table.Status.DELETING) {
             return settler.drop(table);
         }
-        if (table.definition().options().deletionProtection()) {
+        if (table.definition().options().simple().deletionProtection()) {
             return pool.tables()
                     .change(
                             table.name(),
-                            TableChange.builder().deletionProtection(false).build());
+                            TableChange.builder()
+                                    .simple(SimpleSettings.NONE.withDeletionProtection(false))
+                                    .build());
         }
         return pool.tables().delete(table.name(), null);
     }

@@ -15,15 +15,16 @@ public final class TableChangeJson {
     private static final List<String> UNSUPPORTED = List.of("GlobalTableSettingsReplicationMode");
 
     /** At least one of these must be present; attribute definitions alone change nothing. */
-    private static final List<String> CHANGES = List.of(
-            "ProvisionedThroughput",
-            "BillingMode",
-            "StreamSpecification",
-            "SSESpecification",
-            "TableClass",
-            "DeletionProtectionEnabled",
-            "OnDemandThroughput",
-            "WarmThroughput");
+    private static final List<String> CHANGES = Stream.concat(
+                    Stream.of(
+                            "ProvisionedThroughput",
+                            "BillingMode",
+                            "StreamSpecification",
+                            "SSESpecification",
+                            "OnDemandThroughput",
+                            "WarmThroughput"),
+                    SimpleSettingsJson.MEMBERS.stream())
+            .toList();
 
     private TableChangeJson() {}
 
@@ -64,8 +65,7 @@ public final class TableChangeJson {
                 .provisionedThroughput(CapacityJson.provisioned(request, null))
                 .onDemandThroughput(CapacityJson.onDemand(request, null))
                 .warmThroughput(CapacityJson.warm(request, null))
-                .tableClass(request.string("TableClass"))
-                .deletionProtection((Boolean) request.get("DeletionProtectionEnabled"))
+                .simple(SimpleSettingsJson.read(request))
                 .stream(StreamJson.ofUpdate(request))
                 .indexes(indexes)
                 .attributes(indexes.isEmpty() ? List.of() : KeysJson.attributes(request))
@@ -97,10 +97,7 @@ public final class TableChangeJson {
         PolicyJson.write(out, change.policy());
         ReplicasJson.write(out, change.replica(), present.replicas());
         InsightsJson.write(out, change.insights() == null ? null : List.of(change.insights()));
-        out.member("TableClass", change.tableClass());
-        if (change.deletionProtection() != null) {
-            out.member("DeletionProtectionEnabled", change.deletionProtection());
-        }
+        SimpleSettingsJson.write(out, change.simple());
         if (!change.tags().isEmpty()) {
             out.name("Tags");
             TagsJson.write(out, change.tags().added());

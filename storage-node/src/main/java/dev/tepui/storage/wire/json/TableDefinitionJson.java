@@ -131,8 +131,7 @@ public final class TableDefinitionJson {
     private static Options options(
             Structure request, BillingMode billingMode, boolean isDeclaration, List<VectorIndex> vectorIndexes) {
         return new Options(
-                request.isTrue("DeletionProtectionEnabled"),
-                request.string("TableClass"),
+                SimpleSettingsJson.read(request),
                 CapacityJson.onDemandOfNewTable(request, billingMode),
                 TagsJson.read(request),
                 CapacityJson.warm(request, null),
@@ -165,8 +164,7 @@ public final class TableDefinitionJson {
             CapacityJson.writeProvisioned(out, definition.provisionedThroughput());
         }
         Options options = definition.options();
-        out.member("DeletionProtectionEnabled", options.deletionProtection());
-        out.member("TableClass", options.tableClass());
+        SimpleSettingsJson.write(out, options.simple());
         CapacityJson.writeOnDemand(out, options.onDemandThroughput());
         CapacityJson.writeWarm(out, options.warmThroughput());
         StreamJson.write(out, options.stream());

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.BillingMode;
@@ -89,7 +90,7 @@ public final class Machines {
     }
 
     public static TableDefinition definition(String name, boolean isProtected) {
-        return definition(name, Options.NONE.withDeletionProtection(isProtected));
+        return definition(name, Options.NONE.withSimple(SimpleSettings.NONE.withDeletionProtection(isProtected)));
     }
 
     public static TableDefinition definition(String name, Options options) {

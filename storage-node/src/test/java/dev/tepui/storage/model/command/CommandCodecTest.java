@@ -27,6 +27,7 @@ import dev.tepui.storage.model.table.ExpiryState;
 import dev.tepui.storage.model.table.GlobalIndexes;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.LocalIndexes;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSinks;
 import dev.tepui.storage.model.table.StreamSpecification;
@@ -134,8 +135,7 @@ class CommandCodecTest {
             BillingMode.PROVISIONED,
             new Throughput(5, 6),
             Options.NONE
-                    .withDeletionProtection(true)
-                    .withTableClass("STANDARD")
+                    .withSimple(SimpleSettings.NONE.withDeletionProtection(true).withTableClass("STANDARD"))
                     .withOnDemandThroughput(new Throughput(-1, 100))
                     .withTags(List.of(new Tag("team", "shop")))
                     .withWarmThroughput(new Throughput(15_000, 0))

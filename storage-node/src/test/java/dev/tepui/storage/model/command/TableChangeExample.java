@@ -1,6 +1,7 @@
 package dev.tepui.storage.model.command;
 
 import dev.tepui.storage.model.table.IndexDefinition;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.StreamSpecification;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableChange.IndexChange;
@@ -22,8 +23,7 @@ final class TableChangeExample {
                 .provisionedThroughput(new Throughput(7, 8))
                 .onDemandThroughput(new Throughput(-1, 0))
                 .warmThroughput(new Throughput(0, 9_000))
-                .tableClass("STANDARD")
-                .deletionProtection(false)
+                .simple(SimpleSettings.NONE.withTableClass("STANDARD").withDeletionProtection(false))
                 .tags(List.of(new Tag("team", "")))
                 .removedTags(List.of("stage"))
                 .stream(StreamSpecification.DISABLED)

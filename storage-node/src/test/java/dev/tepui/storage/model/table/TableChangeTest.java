@@ -19,8 +19,7 @@ class TableChangeTest {
             BillingMode.PROVISIONED,
             new Throughput(5, 6),
             Options.NONE
-                    .withDeletionProtection(true)
-                    .withTableClass("STANDARD")
+                    .withSimple(SimpleSettings.NONE.withDeletionProtection(true).withTableClass("STANDARD"))
                     .withTags(List.of(new Tag("a", "1"), new Tag("b", "2"))));
     private static final TableDefinition ON_DEMAND = definition(
             BillingMode.PAY_PER_REQUEST,

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.PolicyChange;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -55,7 +56,7 @@ class OperatorProvisioningTest {
             .billingMode(TableDefinition.BillingMode.PROVISIONED)
             .provisionedThroughput(new Throughput(5, 6))
             .warmThroughput(new Throughput(7, 0))
-            .deletionProtection(true)
+            .simple(SimpleSettings.NONE.withDeletionProtection(true))
             .tags(List.of(new Tag("team", "shop")))
             .removedTags(List.of("stage"))
             .build();

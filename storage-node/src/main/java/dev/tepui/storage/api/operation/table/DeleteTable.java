@@ -53,7 +53,7 @@ public final class DeleteTable implements Operation {
             throw ApiError.resourceInUse("Attempt to change a resource which is still in use: Cannot delete table while"
                     + " indexes are being created, updated, or deleted.");
         }
-        if (table.definition().options().deletionProtection()) {
+        if (table.definition().options().simple().deletionProtection()) {
             throw ApiError.validation("Resource cannot be deleted as it is currently protected against deletion. "
                     + "Disable deletion protection first.");
         }

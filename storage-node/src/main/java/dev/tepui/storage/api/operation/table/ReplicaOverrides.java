@@ -22,7 +22,7 @@ record ReplicaOverrides(Table table, TableEncryption encryption) {
     void check(Structure members) {
         TableDefinition shared = SharedSettings.of(table.definition()).definition();
         String tableClass = members.string(TABLE_CLASS);
-        if (tableClass != null && !tableClass.equals(shared.options().tableClass())) {
+        if (tableClass != null && !tableClass.equals(shared.options().simple().tableClass())) {
             throw ApiError.unsupported(TABLE_CLASS);
         }
         if (members.has(KEY) && !encryption.isKeyOfThePool(members.string(KEY))) {

@@ -15,6 +15,7 @@ import dev.tepui.storage.model.region.RegionRequest;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.ReplicaChange;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -197,7 +198,7 @@ public final class ReplicaUpdater {
         TableDefinition definition = table.definition();
         Options options = definition.options();
         Options shared = Options.NONE
-                .withTableClass(options.tableClass())
+                .withSimple(SimpleSettings.NONE.withTableClass(options.simple().tableClass()))
                 .withOnDemandThroughput(options.onDemandThroughput())
                 .withWarmThroughput(options.warmThroughput())
                 .withStream(options.stream())

@@ -20,6 +20,7 @@ import dev.tepui.storage.wire.json.CapacityJson;
 import dev.tepui.storage.wire.json.GlobalIndexesJson;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.LocalIndexesJson;
+import dev.tepui.storage.wire.json.SimpleSettingsJson;
 import dev.tepui.storage.wire.json.StreamJson;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.json.VectorIndexesJson;
@@ -152,13 +153,7 @@ public final class TableDescription {
             restoreOrNull.write(out);
         }
         encryption.write(out, table);
-        if (definition.options().tableClass() != null) {
-            out.name("TableClassSummary")
-                    .beginObject()
-                    .member("TableClass", definition.options().tableClass())
-                    .endObject();
-        }
-        out.member("DeletionProtectionEnabled", definition.options().deletionProtection());
+        SimpleSettingsJson.describe(out, definition.options().simple());
         CapacityJson.describeOnDemand(out, definition.options().onDemandThroughput());
         ReplicasDescription.writeWarm(out, definition.warmThroughput());
         ReplicasDescription.write(out, table);

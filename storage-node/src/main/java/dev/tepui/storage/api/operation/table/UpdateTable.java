@@ -63,8 +63,11 @@ public final class UpdateTable implements Operation {
 
     /** A table without a class has the standard one, and requesting that class does not add it to the description. */
     private static TableChange withoutDefaultClass(TableChange change, TableDefinition present) {
-        return present.options().tableClass() == null && "STANDARD".equals(change.tableClass())
-                ? change.toBuilder().tableClass(null).build()
+        return present.options().simple().tableClass() == null
+                        && "STANDARD".equals(change.simple().tableClass())
+                ? change.toBuilder()
+                        .simple(change.simple().withTableClass(null))
+                        .build()
                 : change;
     }
 
@@ -72,7 +75,7 @@ public final class UpdateTable implements Operation {
     private static boolean isAsynchronous(TableChange change) {
         return change.capacity().billingMode() != null
                 || change.capacity().provisionedThroughput() != null
-                || change.tableClass() != null
+                || change.simple().tableClass() != null
                 || change.stream() != null
                 || change.indexes().stream().anyMatch(index -> !(index instanceof TableChange.IndexChange.Update));
     }

@@ -338,7 +338,7 @@ public record CatalogueTransition(CatalogueRecords records) {
         if (table.status() == Table.Status.DELETING) {
             return new Reply.TableIs(table);
         }
-        if (table.definition().options().deletionProtection()) {
+        if (table.definition().options().simple().deletionProtection()) {
             return new Reply.Rejected(
                     Kind.VALIDATION,
                     "Resource cannot be deleted as it is currently protected against deletion."

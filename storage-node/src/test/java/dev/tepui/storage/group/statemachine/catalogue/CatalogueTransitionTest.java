@@ -240,7 +240,7 @@ class CatalogueTransitionTest {
 
         group.apply(new Command.DeclareTable(Machines.definition("orders", true), "resource", "id", 1));
         Table table = group.machine.catalogue().get("orders");
-        assertThat(table.definition().options().deletionProtection()).isTrue();
+        assertThat(table.definition().options().simple().deletionProtection()).isTrue();
         assertThat(table.definition().options().warmThroughput()).isEqualTo(new Throughput(15_000, 0));
 
         Reply reply = group.apply(new Command.DeclareTable(warmed(plain, 14_000), "resource", "id", 1));
