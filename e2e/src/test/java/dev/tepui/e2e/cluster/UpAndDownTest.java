@@ -39,6 +39,7 @@ class UpAndDownTest {
         family().forEach(ProcessHandle::destroyForcibly);
     }
 
+    @SystemTest
     @Test
     void shouldEndWithAReadyTableAndLeaveNoProcessBehind() throws Exception {
         Result up = run("up");

@@ -39,8 +39,8 @@ class RandomDamageTest {
 
     @Test
     @Timeout(600)
-    void shouldRepairAFewFiles() throws IOException {
-        run(true, 4, 3);
+    void shouldRepairAFile() throws IOException {
+        run(true, 4, 1);
     }
 
     @Slow

@@ -79,6 +79,7 @@ class RegionsTest {
     }
 
     @ClusterTest
+    @SystemTest
     void shouldLoseNothingWhenRegionsArePartitionedAndAMemberKilled(TwoRegions regions) throws InterruptedException {
         String table = regions.createGlobalTable("cut");
         long seed = Long.getLong("tepui.seed", ThreadLocalRandom.current().nextLong());

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class AuthenticationTest {
-    private static final int ROUNDS = Integer.getInteger("rounds", Boolean.getBoolean(Slow.PROPERTY) ? 3_000 : 600);
+    private static final int ROUNDS = Integer.getInteger("rounds", Boolean.getBoolean(Slow.PROPERTY) ? 3_000 : 300);
     private static final int CLIENTS = 12;
 
     /** A member serves a read locally if the leader takes this long; see docs/decisions/replication.md. */

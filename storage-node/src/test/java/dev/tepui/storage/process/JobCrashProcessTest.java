@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.Writer;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member is killed twice during the same part of an import, as it would be by a file that exhausts its memory. */
+@SystemTest
 class JobCrashProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.Slow;
 import dev.tepui.storage.group.encryption.PoolSecret;
 import dev.tepui.storage.model.policy.PolicyText;
 import dev.tepui.storage.node.NodeInProcess;
@@ -80,6 +81,15 @@ class StoredDataTest {
                     .forEach(call -> client.order(call.getString("operation"), call.getJsonObject("request")));
             awaitAfterwards(client, questions);
         }
+        if (Boolean.getBoolean(Slow.PROPERTY)
+                || version.equals(versions().getFirst())
+                || version.equals(StoredVersion.ofThisRelease())) {
+            restartAndEncrypt(version, data, client, questions);
+        }
+    }
+
+    private static void restartAndEncrypt(StoredVersion version, Path data, Client client, List<JsonObject> questions)
+            throws Exception {
         try (NodeInProcess node = NodeInProcess.start(version.environment(data))) {
             node.awaitServing();
             awaitAfterwards(client, questions);

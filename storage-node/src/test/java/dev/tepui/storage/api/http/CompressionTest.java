@@ -3,6 +3,7 @@ package dev.tepui.storage.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.wire.error.ApiError;
 import java.io.ByteArrayInputStream;
@@ -33,7 +34,7 @@ class CompressionTest {
     /** One instance is reused, so no state may leak from one response into the next. */
     @Test
     void shouldCompressSoThatTheJdkDecompressesIt() throws IOException {
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < RandomCases.of(300); i++) {
             byte[] plain = bytes();
 
             byte[] gzip = compress(ContentCoding.GZIP, plain);
@@ -48,7 +49,7 @@ class CompressionTest {
 
     @Test
     void shouldDecompressWhatTheJdkCompresses() throws IOException {
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < RandomCases.of(300); i++) {
             byte[] plain = bytes();
 
             assertThat(decompress(ContentCoding.GZIP, gzip(plain))).isEqualTo(plain);
@@ -70,7 +71,7 @@ class CompressionTest {
     /** Corruption is either detected or harmless, within the limits of the checksums. */
     @Test
     void shouldRejectCorruptInput() throws IOException {
-        for (int i = 0; i < 2000; i++) {
+        for (int i = 0; i < RandomCases.of(2000); i++) {
             byte[] plain = bytes();
             ContentCoding coding = random.nextBoolean() ? ContentCoding.GZIP : ContentCoding.DEFLATE;
             byte[] wrapped = coding == ContentCoding.GZIP ? gzip(plain) : deflate(plain, false);

@@ -3,6 +3,7 @@ package dev.tepui.storage.model.encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.RandomItems;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyCodecTest {
-    private static final int ROUNDS = 20_000;
+    private static final int ROUNDS = RandomCases.of(20_000);
 
     private final RandomGenerator random = Seed.random(KeyCodecTest.class);
     private final RandomItems items = new RandomItems(random);

@@ -2,6 +2,7 @@ package dev.tepui.storage.model.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.property.Seed;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the expression evaluators with {@link NaiveEvaluator} on random input. */
 class ExpressionPropertyTest {
-    private static final int ROUNDS = 5_000;
+    private static final int ROUNDS = RandomCases.of(5_000);
 
     private final RandomExpressions expressions = new RandomExpressions(Seed.random(ExpressionPropertyTest.class));
 
@@ -146,7 +147,7 @@ class ExpressionPropertyTest {
         String[] pieces = ("a b l m name :a :n :l :ss :x #a #zz # : = + - ( ) [ ] . , SET set ADD REMOVE DELETE and"
                         + " if_not_exists( list_append( size( foo( 0 12 99999999999 \" é 😀 \ud800")
                 .split(" ");
-        for (int i = 0; i < 30_000; i++) {
+        for (int i = 0; i < RandomCases.of(30_000); i++) {
             StringBuilder pick = new StringBuilder(random.nextBoolean() ? "SET a = " : "");
             for (int n = random.nextInt(12); n >= 0; n--) {
                 pick.append(pieces[random.nextInt(pieces.length)]).append(random.nextBoolean() ? " " : "");

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.pool.admission.SimulatedMember.Client;
@@ -26,7 +27,7 @@ class AdmissionTest {
     private static final double CAPACITY = 1e6 / SimulatedMember.write(1, 0, 1).cost();
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 4);
+        return LongStream.rangeClosed(1, RandomCases.of(4));
     }
 
     @ParameterizedTest

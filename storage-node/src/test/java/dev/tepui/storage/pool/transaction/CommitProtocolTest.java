@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.Slow;
 import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
@@ -207,6 +208,7 @@ class CommitProtocolTest {
         assertThat(seen.states()).as("different worlds").isGreaterThan(statesMin);
     }
 
+    @Slow
     @Test
     void shouldCommitEverywhereOrNowhereInTwoGroups() {
         explore("one transaction of two groups", 5_000, () -> world(2, 2, 2).client("client"));

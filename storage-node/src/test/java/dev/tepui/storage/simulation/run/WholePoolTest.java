@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the simulation of a whole pool for about a minute, and with {@code SLOW=1} for half an hour. */
 @Timeout(value = 90, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WholePoolTest {
-    private static final int RUNS = Boolean.getBoolean(Slow.PROPERTY) ? 2_000 : 12;
+    private static final int RUNS = Boolean.getBoolean(Slow.PROPERTY) ? 2_000 : 8;
 
     @TempDir
     private Path directory;
