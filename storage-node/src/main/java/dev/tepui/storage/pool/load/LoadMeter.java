@@ -31,8 +31,8 @@ public final class LoadMeter {
     private static final double DECREASE_WEIGHT = 0.0002;
 
     /**
-     * The minimum write units per second per CPU, a quarter of the figure in docs/sizing.md. A member that measures
-     * less is busy with other work, such as requests that entered the pool elsewhere or a table restore.
+     * The minimum write units per second per CPU, a sixth of the figure in docs/sizing.md. A member that measures less
+     * is busy with other work, such as requests that entered the pool elsewhere or a table restore.
      */
     private static final double UNITS_MIN = 430;
 
