@@ -49,7 +49,7 @@
       <property name="max" value="2"/>
     </module>
     <module name="AvoidStarImport"/>
-    <!-- The formatter removes unused imports. The check for them would parse all Javadoc, which is slow. -->
+    <!-- The formatter removes unused imports. -->
     <module name="EmptyCatchBlock"/>
     <module name="EqualsHashCode"/>
     <module name="MissingSwitchDefault"/>
