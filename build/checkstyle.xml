@@ -49,7 +49,7 @@
       <property name="max" value="2"/>
     </module>
     <module name="AvoidStarImport"/>
-    <!-- The formatter removes unused imports. -->
+    <module name="UnusedImports"/>
     <module name="EmptyCatchBlock"/>
     <module name="EqualsHashCode"/>
     <module name="MissingSwitchDefault"/>

@@ -12,7 +12,8 @@ class VariantTest {
 
     @Test
     void shouldDefaultToThisCheckoutWithOneGroup() {
-        assertThat(Variant.parse("", project)).isEqualTo(new Variant("", project, Variant.AS_IN_A_POD));
+        assertThat(Variant.parse("", project))
+                .isEqualTo(new Variant("", project, Map.of("TEPUI_GROUPS", "1", "TEPUI_WARM_UP_SECONDS", "2")));
     }
 
     @Test
@@ -21,6 +22,6 @@ class VariantTest {
 
         assertThat(variant.checkout().root()).isEqualTo(Path.of("/src/before"));
         assertThat(variant.environment())
-                .containsAllEntriesOf(Map.of("TEPUI_GROUPS", "3", "JAVA_TOOL_OPTIONS", "-Da=b"));
+                .isEqualTo(Map.of("TEPUI_WARM_UP_SECONDS", "2", "TEPUI_GROUPS", "3", "JAVA_TOOL_OPTIONS", "-Da=b"));
     }
 }

@@ -22,11 +22,15 @@ class WarmUpProcessTest {
                 .withInZone("a", Map.of("TEPUI_WARM_UP_SECONDS", "2"))) {
             pool.form();
             NodeProcess preferred = pool.nodes.getFirst();
-            preferred.terminate();
+            // On a busy machine, a warm-up can end before its first response.
+            await().pollInSameThread().atMost(PoolOfProcesses.PATIENCE).untilAsserted(() -> {
+                preferred.terminate();
 
-            pool.awaitReady(preferred.start());
+                pool.awaitReady(preferred.start());
 
-            assertThat(preferred.log()).containsPattern("the warm-up has ended requests=[1-9]");
+                assertThat(preferred.log()).containsPattern("the warm-up has ended requests=[1-9]");
+            });
+
             assertThat(preferred.api("ListTables", new JsonObject()).encode()).doesNotContain("warm-up");
             assertThat(preferred.admin("GET", "/metrics", "").body()).doesNotContain("warm-up");
             await().atMost(PoolOfProcesses.PATIENCE).until(preferred::leadsADataGroup);

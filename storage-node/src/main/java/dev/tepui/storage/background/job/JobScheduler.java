@@ -185,10 +185,9 @@ public final class JobScheduler implements Worker {
     /** The tasks of a stopped job are short, and a cancellation must not wait for other jobs. */
     private boolean hasRoom(Job job, Task task) {
         Lane lane = laneOf(job, task);
-        // The store need not rewrite items that arrive in key order, and two parts would interleave theirs.
-        boolean wouldInterleave = job.work() instanceof Job.Restore && runsPartOf(job);
+        boolean mustWait = works.get(job.work().getClass()).runsPartsInTurn() && runsPartOf(job);
         return job.stopReason() != null
-                || !wouldInterleave
+                || !mustWait
                         && running.values().stream()
                                         .filter(run -> run.lane() == lane)
                                         .count()

@@ -48,9 +48,11 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
     }
 
     /** The member that should lead a group. */
-    public Member leader(Placement placement, PreferredLeaders byNumber, int group) {
+    public Member leader(Placement placement, int group) {
         Shift shift = shifts.get(group);
-        return isInForce(placement, group, shift) ? placement.voters(group).get(shift.zone()) : byNumber.of(group);
+        return isInForce(placement, group, shift)
+                ? placement.voters(group).get(shift.zone())
+                : PreferredLeaders.of(placement, group);
     }
 
     private static boolean isInForce(Placement placement, int group, Shift shift) {
@@ -88,10 +90,9 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
                         || entry.getValue().cell() >= carried.length
                         || carried[entry.getValue().cell()] < BUSY / 2);
 
-        PreferredLeaders byNumber = PreferredLeaders.of(placement);
         for (int cell = 0; cell < carried.length; cell++) {
             while (carried[cell] > BUSY) {
-                var shift = new LeaderOverrides(kept).nextOverride(placement, byNumber, loads, cell);
+                var shift = new LeaderOverrides(kept).nextOverride(placement, loads, cell);
                 if (shift.isEmpty()) {
                     break;
                 }
@@ -102,22 +103,21 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
     }
 
     /** Picks the group whose transfer minimizes the load of the busier of the two members. */
-    private Optional<Map.Entry<Integer, Shift>> nextOverride(
-            Placement placement, PreferredLeaders byNumber, GroupLoads loads, int cell) {
+    private Optional<Map.Entry<Integer, Shift>> nextOverride(Placement placement, GroupLoads loads, int cell) {
         List<Integer> groups = IntStream.range(0, placement.places().size())
                 .filter(group -> placement.place(group).cell() == cell)
                 .boxed()
                 .toList();
         List<Member> members = placement.members().cell(cell);
         double[] led = new double[members.size()];
-        groups.forEach(group -> led[members.indexOf(leader(placement, byNumber, group))] += loads.of(group));
+        groups.forEach(group -> led[members.indexOf(leader(placement, group))] += loads.of(group));
         Comparator<Integer> byLoad = Comparator.comparingDouble(zone -> led[zone]);
         int busiest = IntStream.range(0, led.length).boxed().max(byLoad).orElseThrow();
         int idlest = IntStream.range(0, led.length).boxed().min(byLoad).orElseThrow();
 
         return groups.stream()
                 .filter(group -> loads.of(group) >= NEGLIGIBLE_LOAD
-                        && leader(placement, byNumber, group).equals(members.get(busiest)))
+                        && leader(placement, group).equals(members.get(busiest)))
                 .filter(group -> led[idlest] + loads.of(group) <= IMPROVEMENT_FACTOR * led[busiest])
                 .min(Comparator.comparingDouble(
                         group -> Math.max(led[busiest] - loads.of(group), led[idlest] + loads.of(group))))

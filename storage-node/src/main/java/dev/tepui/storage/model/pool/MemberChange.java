@@ -91,7 +91,7 @@ public sealed interface MemberChange {
 
     private static MemberChange transferLeadership(
             Placement placement, int group, Collection<String> voters, List<Member> wanted) {
-        Member preferred = PreferredLeaders.of(placement).of(group);
+        Member preferred = PreferredLeaders.of(placement, group);
         return new TransferLeadership(wanted.stream()
                 .filter(member -> voters.contains(member.address()))
                 .sorted(Comparator.comparing(member -> !member.equals(preferred)))

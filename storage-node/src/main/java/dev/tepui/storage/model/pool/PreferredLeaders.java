@@ -8,16 +8,13 @@ import java.util.List;
  * that they share its syncs and messages, until {@link LeaderOverrides} spreads them. The cells take turns through the
  * zones. Pure.
  */
-public record PreferredLeaders(Placement placement) {
-    /** Returns the preferred leaders for a placement. */
-    public static PreferredLeaders of(Placement placement) {
-        return new PreferredLeaders(placement);
-    }
+public final class PreferredLeaders {
+    private PreferredLeaders() {}
 
     /**
      * Returns the member that should lead a group: one of its voters or, if the group is moving, of its future voters.
      */
-    public Member of(int group) {
+    public static Member of(Placement placement, int group) {
         List<Member> voters = placement.voters(group);
         return group == Placement.CATALOGUE
                 ? voters.getLast()

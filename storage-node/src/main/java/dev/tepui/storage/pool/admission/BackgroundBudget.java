@@ -18,6 +18,7 @@ public final class BackgroundBudget {
     static final long IDLE_MILLIS = 2_000;
 
     private static final double GROWTH = 1.1;
+    private static final double CEILING_SHARE = 0.5;
 
     /** The share of a member that a backfill may use beside the lightest client, even if that delays its requests. */
     private static final double SPARE_SHARE = 0.25;
@@ -67,7 +68,7 @@ public final class BackgroundBudget {
 
     private final Timing timing;
     private final int memberCpus;
-    private final double ceilingCpus;
+
     private final AtomicLong clientMicros = new AtomicLong();
     private final Map<Work, Totals> totals = new EnumMap<>(Work.class);
     private final Account shared;
@@ -81,8 +82,8 @@ public final class BackgroundBudget {
     public BackgroundBudget(Timing timing, int memberCpus) {
         this.timing = timing;
         this.memberCpus = memberCpus;
-        ceilingCpus = memberCpus / 2.0;
-        cpus = ceilingCpus;
+
+        cpus = CEILING_SHARE * memberCpus;
         long now = timing.nowNanos();
         shared = new Account(now);
         requestNanos = now - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
@@ -189,7 +190,7 @@ public final class BackgroundBudget {
     /** Ends some intervals and adapts the budget. */
     synchronized void advance(long elapsed, Delays.Summary delays, boolean hasWaitingRequests) {
         boolean isLate = hasWaitingRequests || delays.areManyLate();
-        cpus = Math.clamp(isLate ? cpus / 2 : cpus * Math.pow(GROWTH, elapsed), FLOOR_CPUS, ceilingCpus);
+        cpus = Math.clamp(isLate ? cpus / 2 : cpus * Math.pow(GROWTH, elapsed), FLOOR_CPUS, CEILING_SHARE * memberCpus);
         double clientCpus = clientMicros.getAndSet(0) / (1e3 * Admission.INTERVAL_MILLIS * elapsed);
         spareCpus = hasWaitingRequests ? 0 : SPARE_SHARE * memberCpus - CLIENT_COST_FACTOR * clientCpus;
         wasUsed = false;

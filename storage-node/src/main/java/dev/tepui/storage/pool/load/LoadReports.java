@@ -7,7 +7,6 @@ import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.load.LoadMessage.PoolLoad;
 import dev.tepui.storage.pool.load.LoadMessage.Report;
 import dev.tepui.storage.pool.message.MessageDispatcher;
@@ -127,14 +126,14 @@ public final class LoadReports {
      * Returns the preferred leader of a group. Empty while some members may not know of it yet, because they would
      * transfer the leadership back.
      */
-    public Optional<Member> leader(Placement placement, PreferredLeaders byNumber, int group) {
+    public Optional<Member> leader(Placement placement, int group) {
         long now = parts.scheduler().nowMillis();
         Long shifted = shiftedAtMillis.get(group);
         boolean isPropagating = shifted != null && now - shifted < PROPAGATION_MILLIS;
         boolean isDisputed = group != Replica.CATALOGUE && !parts.placements().supports(PoolFeature.LEADERS_TOGETHER);
         return isPropagating || isDisputed
                 ? Optional.empty()
-                : Optional.of(agreed().shifts().leader(placement, byNumber, group));
+                : Optional.of(agreed().shifts().leader(placement, group));
     }
 
     /** Registers the handler of other members' load reports. */

@@ -5,7 +5,6 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.pool.MemberChange;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +40,7 @@ public final class LeadershipBalancer {
          *
          * @return empty while the current leader should stay
          */
-        Optional<Member> leader(Placement placement, PreferredLeaders byNumber, int group);
+        Optional<Member> leader(Placement placement, int group);
     }
 
     private final Membership.Parts parts;
@@ -114,7 +113,6 @@ public final class LeadershipBalancer {
     private void spread() {
         long now = parts.scheduler().nowMillis();
         Placement placement = parts.placement().get();
-        PreferredLeaders byNumber = PreferredLeaders.of(placement);
         boolean hasMoved = false;
         for (Replica replica : parts.consensus().replicas()) {
             if (!replica.isLeader() || !placement.knows(replica.group())) {
@@ -122,9 +120,8 @@ public final class LeadershipBalancer {
                 continue;
             }
             long since = leadingSinceMillis.computeIfAbsent(replica.group(), group -> now);
-            Optional<Member> preferred = preference
-                    .leader(placement, byNumber, replica.group())
-                    .filter(member -> !member.equals(parts.self()));
+            Optional<Member> preferred =
+                    preference.leader(placement, replica.group()).filter(member -> !member.equals(parts.self()));
             boolean mayMove = preferred.isPresent() && now - since >= STEADY_MILLIS && ready.getAsBoolean();
             if (mayMove && !hasMoved && canTake(placement, replica, preferred.get())) {
                 hasMoved = true;
@@ -138,7 +135,8 @@ public final class LeadershipBalancer {
     /** A moving group temporarily has extra members, which makes a transfer slow; see MemberChange. */
     private static boolean canTake(Placement placement, Replica replica, Member preferred) {
         List<String> peers = replica.status().peers();
-        return MemberChange.surplus(placement, replica.group(), peers).isEmpty() && peers.contains(preferred.address());
+        return MemberChange.surplus(placement, replica.group(), peers).isEmpty()
+                && replica.reachableVoters().contains(preferred.address());
     }
 
     private void move(Replica replica, Member preferred) {

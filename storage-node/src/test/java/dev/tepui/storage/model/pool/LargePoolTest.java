@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LargePoolTest {
     private static final int GROUPS_PER_CELL = 3;
     private static final int MOVES_AT_ONCE = 2;
-    private static final int MOVES_BETWEEN_POLLS = 4;
 
     /** The timeout is far above the actual run time and far below that of a quadratic algorithm. */
     @ParameterizedTest
@@ -41,10 +40,7 @@ class LargePoolTest {
         for (Optional<RebalancePlanner> next = RebalancePlanner.next(placement, GroupLoads.NONE, MOVES_AT_ONCE);
                 next.isPresent();
                 next = RebalancePlanner.next(placement, GroupLoads.NONE, MOVES_AT_ONCE)) {
-            if (moves % MOVES_BETWEEN_POLLS == 0) {
-                // Every node computes this once a second.
-                PreferredLeaders.of(placement);
-            }
+
             placement = placement
                     .moving(next.get().group(), next.get().to())
                     .arrived(next.get().group(), next.get().to());
@@ -53,8 +49,8 @@ class LargePoolTest {
         long millis = TimeUnit.NANOSECONDS.toMillis(cpuNanos() - start);
 
         Map<Member, Integer> led = new HashMap<>();
-        PreferredLeaders leaders = PreferredLeaders.of(placement);
-        IntStream.range(0, placement.places().size()).forEach(group -> led.merge(leaders.of(group), 1, Integer::sum));
+        IntStream.range(0, placement.places().size())
+                .forEach(group -> led.merge(PreferredLeaders.of(placement, group), 1, Integer::sum));
         assertThat(led)
                 .hasSize(cells)
                 .allSatisfy((member, groups) -> assertThat(groups).isEqualTo(GROUPS_PER_CELL));

@@ -37,11 +37,7 @@ class LeaderOverridesTest {
         Map<String, Double> led = new HashMap<>();
         placement.members().members().forEach(member -> led.put(member.host(), 0.0));
         IntStream.range(0, placement.places().size())
-                .forEach(group -> led.merge(
-                        shifts.leader(placement, PreferredLeaders.of(placement), group)
-                                .host(),
-                        loads.of(group),
-                        Double::sum));
+                .forEach(group -> led.merge(shifts.leader(placement, group).host(), loads.of(group), Double::sum));
         return led;
     }
 
@@ -52,6 +48,7 @@ class LeaderOverridesTest {
         LeaderOverrides shifts = settled(LeaderOverrides.NONE, FOUR_GROUPS, loads);
 
         assertThat(led(FOUR_GROUPS, shifts, loads).values()).allMatch(carried -> carried < 0.5);
+        assertThat(shifts.shifts()).hasSize(1);
     }
 
     @Test
@@ -85,8 +82,7 @@ class LeaderOverridesTest {
 
         Placement moving = two.moving(shifted, 1);
         assertThat(shifts.next(moving, loads)).as("while groups move").isEqualTo(shifts);
-        assertThat(shifts.leader(moving, PreferredLeaders.of(moving), shifted))
-                .isEqualTo(PreferredLeaders.of(moving).of(shifted));
+        assertThat(shifts.leader(moving, shifted)).isEqualTo(PreferredLeaders.of(moving, shifted));
         assertThat(shifts.next(moving.arrived(shifted, 1), loads).shifts()).doesNotContainKey(shifted);
     }
 

@@ -14,9 +14,8 @@ class PreferredLeadersTest {
     private static final int GROUPS = 12;
 
     private static List<Member> of(Placement placement) {
-        PreferredLeaders leaders = PreferredLeaders.of(placement);
         return IntStream.range(0, placement.places().size())
-                .mapToObj(leaders::of)
+                .mapToObj(group -> PreferredLeaders.of(placement, group))
                 .toList();
     }
 
@@ -33,16 +32,16 @@ class PreferredLeadersTest {
         Placement before = Placement.initial(ScalingPools.members(1), GROUPS).first();
         Placement after = ScalingPools.atRest(before.with(ScalingPools.members(2), 2));
         for (int group = 0; group < GROUPS; group++) {
-            String zone = PreferredLeaders.of(before).of(group).zone();
+            String zone = PreferredLeaders.of(before, group).zone();
             boolean moves = after.place(group).cell() != 0;
-            assertThat(PreferredLeaders.of(after).of(group).zone().equals(zone)).isEqualTo(!moves);
+            assertThat(PreferredLeaders.of(after, group).zone().equals(zone)).isEqualTo(!moves);
         }
     }
 
     @Test
     void shouldHaveTheCataloguesLeaderInTheLastZone() {
         Placement placement = Placement.initial(ScalingPools.members(2), GROUPS);
-        assertThat(PreferredLeaders.of(placement).of(-1).host()).isEqualTo("c0");
+        assertThat(PreferredLeaders.of(placement, -1).host()).isEqualTo("c0");
     }
 
     /** The new group has a leader before the catalogue lists it. */
@@ -50,7 +49,7 @@ class PreferredLeadersTest {
     void shouldCoverTheGroupThatASplitIsCreating() {
         Placement placement =
                 Placement.initial(ScalingPools.members(2), GROUPS).first().splitting(3, 20_000);
-        assertThat(PreferredLeaders.of(placement).of(GROUPS).cell()).isEqualTo(1);
+        assertThat(PreferredLeaders.of(placement, GROUPS).cell()).isEqualTo(1);
     }
 
     /** When scaling out or in, in any arrival order, a leader's zone changes at most once: when its group moves. */

@@ -112,7 +112,7 @@ class AdminServerTest {
         AdminRoutes routes = new AdminRoutes();
         new ProbeAdmin(Runnable::run, () -> readiness, service, () -> failures, registry, () -> Tenants.NONE)
                 .register(routes);
-        new MemberAdmin(status, membership, new LeadershipBalancer(parts, (where, byNumber, group) -> Optional.empty()))
+        new MemberAdmin(status, membership, new LeadershipBalancer(parts, (where, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);
         server = new AdminServer(

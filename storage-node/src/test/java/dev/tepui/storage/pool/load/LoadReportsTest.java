@@ -13,7 +13,6 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.load.LoadMessage.PoolLoad;
 import dev.tepui.storage.pool.load.LoadMessage.Report;
 import dev.tepui.storage.pool.message.MessageKind;
@@ -93,7 +92,7 @@ class LoadReportsTest {
 
     private Optional<Member> leader(String asked, int group) {
         Placement placement = placements.get();
-        return members.get(asked).leader(placement, PreferredLeaders.of(placement), group);
+        return members.get(asked).leader(placement, group);
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
@@ -139,7 +140,8 @@ final class FakePool {
                     Runnable::run,
                     () -> ready);
             membership = new Membership(parts, new NoRepairs());
-            leadership = new LeadershipBalancer(parts, (where, byNumber, group) -> Optional.of(byNumber.of(group)));
+            leadership =
+                    new LeadershipBalancer(parts, (where, group) -> Optional.of(PreferredLeaders.of(where, group)));
             messages = new MessageDispatcher();
             membership.registerHandlers(messages);
             network.at(self.address()).handle(messages);

@@ -256,7 +256,7 @@ class MembershipTest {
         pool.groups.forEach((number, group) -> led.merge(group.leader(), 1, Integer::sum));
         assertThat(led).containsOnlyKeys("a0:1", "c0:1");
         pool.groups.forEach((number, group) -> assertThat(group.leader())
-                .isEqualTo(PreferredLeaders.of(pool.placement).of(number).address()));
+                .isEqualTo(PreferredLeaders.of(pool.placement, number).address()));
 
         pool.nodes.get("c0").leadership.drain(1_000);
         pool.nodes.get("c0").ready = false;
