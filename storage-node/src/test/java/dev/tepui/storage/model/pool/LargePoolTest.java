@@ -49,8 +49,9 @@ class LargePoolTest {
         long millis = TimeUnit.NANOSECONDS.toMillis(cpuNanos() - start);
 
         Map<Member, Integer> led = new HashMap<>();
-        IntStream.range(0, placement.places().size())
-                .forEach(group -> led.merge(PreferredLeaders.of(placement, group), 1, Integer::sum));
+        for (int group = 0; group < placement.places().size(); group++) {
+            led.merge(PreferredLeaders.of(placement, group), 1, Integer::sum);
+        }
         assertThat(led)
                 .hasSize(cells)
                 .allSatisfy((member, groups) -> assertThat(groups).isEqualTo(GROUPS_PER_CELL));

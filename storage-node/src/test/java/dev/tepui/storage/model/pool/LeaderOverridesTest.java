@@ -48,7 +48,7 @@ class LeaderOverridesTest {
         LeaderOverrides shifts = settled(LeaderOverrides.NONE, FOUR_GROUPS, loads);
 
         assertThat(led(FOUR_GROUPS, shifts, loads).values()).allMatch(carried -> carried < 0.5);
-        assertThat(shifts.shifts()).hasSize(1);
+        assertThat(shifts.shifts()).containsOnlyKeys(0, 1, 2);
     }
 
     @Test
