@@ -4,7 +4,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Limits how many threads of a member apply entries with large items at the same time. A decoded item of tiny elements
- * takes up to 20 MB, and each replication group applies on its own thread. Without a limit, one small update in each
+ * takes up to 20 MB, and each replication group can apply on its own thread. Without a limit, one small update in each
  * group would exhaust the heap, on every replica and again when the log is replayed.
  *
  * <p>An entry that changes many large items also buffers tens of megabytes. It needs a second, scarcer permit.

@@ -35,11 +35,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adapts JRaft's callbacks to the {@link StateMachine} port. JRaft calls everything except the flush on one thread per
+ * Adapts JRaft's callbacks to the {@link StateMachine} port. JRaft calls everything except the flush serially per
  * group; fields that other threads read are volatile.
  */
 final class JRaftStateMachine extends StateMachineAdapter {
-    /** Receives leadership and membership changes, on JRaft's thread for the group. */
+    /** Receives leadership and membership changes, in order with applying. */
     interface Listener {
         /** This replica leads {@code term}, and an entry of that term is committed. */
         void onLead(long term);
@@ -63,6 +63,9 @@ final class JRaftStateMachine extends StateMachineAdapter {
     private static final int BATCH_ENTRIES_MAX = 512;
 
     private static final int BATCH_BYTES_MAX = 2 << 20;
+
+    /** A larger batch is not applied in the Raft loop, however brief the previous ones were. */
+    private static final int LOOP_BYTES_MAX = 32 << 10;
 
     private static final byte[] NOTHING = {};
 
@@ -228,6 +231,9 @@ final class JRaftStateMachine extends StateMachineAdapter {
                 waiting.add(iterator.done());
                 iterator.next();
             }
+            if (bytes > LOOP_BYTES_MAX) {
+                RaftThreads.STEPS.leave();
+            }
             if (!apply(entries, waiting)) {
                 // The count includes the iterator's current entry, if there is one, which has not been applied.
                 int rolledBack = entries.size() + (iterator.hasNext() ? 1 : 0);
@@ -323,6 +329,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     @Override
     public synchronized boolean onSnapshotLoad(SnapshotReader reader) {
+        RaftThreads.STEPS.leave();
         Path directory = Path.of(reader.getPath());
         try {
             new SnapshotDirectory(directory.getParent()).verify(Damage.Finder.SNAPSHOT);

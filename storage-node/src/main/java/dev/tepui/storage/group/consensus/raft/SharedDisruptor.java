@@ -13,7 +13,6 @@ import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.EventHandlerGroup;
 import com.lmax.disruptor.dsl.ProducerType;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,9 +24,11 @@ import java.util.function.Predicate;
  * published events in order, in the same batches as a Disruptor thread would. It supports only what JRaft calls.
  */
 public final class SharedDisruptor<T> extends Disruptor<T> {
-    /** Where the queues of JRaft's classes run. Any other occupies a thread of its own while it has events. */
-    private static final Map<Class<?>, Executor> LOOPS =
-            Map.of(NodeImpl.class, RaftThreads.STEPS, FSMCallerImpl.class, RaftThreads.STEPS::executeAfterRound);
+    /** A follower schedules applying before it acknowledges entries. The extra pass sends the acknowledgement first. */
+    private static final BriefTasks APPLYING = new BriefTasks(
+            task -> RaftThreads.STEPS.execute(() -> RaftThreads.STEPS.execute(task)),
+            RaftThreads::execute,
+            System::nanoTime);
 
     private final EventPoller<T> poller;
 
@@ -41,10 +42,18 @@ public final class SharedDisruptor<T> extends Disruptor<T> {
 
     private SharedDisruptor(EventFactory<T> events, int size, Signal signal) {
         super(events, size, Thread.ofVirtual().factory(), ProducerType.MULTI, signal);
-        Executor threads = LOOPS.getOrDefault(events.getClass().getNestHost(), RaftThreads::execute);
+        Executor threads = threadsOf(events.getClass().getEnclosingClass());
         scheduler = () -> threads.execute(this::drain);
         poller = getRingBuffer().newPoller();
         getRingBuffer().addGatingSequences(poller.getSequence());
+    }
+
+    /** Returns where the queue of one of JRaft's classes runs. */
+    private static Executor threadsOf(Class<?> owner) {
+        if (owner == NodeImpl.class) {
+            return RaftThreads.STEPS;
+        }
+        return owner == FSMCallerImpl.class ? APPLYING.newSeries() : RaftThreads::execute;
     }
 
     /** Creates a queue for {@code size} events, which must be a power of two. */

@@ -20,7 +20,7 @@ final class TaskLoop implements Executor {
     private static final int RELIEF_THREADS_MAX = 16;
 
     /** A round ends after this many passes through the queue, even if it never becomes empty. */
-    private static final int PASSES_PER_ROUND = 3;
+    private static final int PASSES_PER_ROUND = 8;
 
     private static final ScheduledExecutorService WATCHDOG = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-watchdog").factory());

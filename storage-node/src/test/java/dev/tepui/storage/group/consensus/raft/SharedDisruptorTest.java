@@ -1,19 +1,25 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.DisruptorBuilder;
 import com.alipay.sofa.jraft.util.LogExceptionHandler;
+import com.lmax.disruptor.EventFactory;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.dsl.Disruptor;
+import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class SharedDisruptorTest {
@@ -96,5 +102,24 @@ class SharedDisruptorTest {
         shared.drain(1);
 
         assertThat(calls).containsExactly("schedule", "0", "1 ends", "schedule", "peek 2", "2 ends");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NodeImpl$LogEntryAndClosureFactory", "FSMCallerImpl$ApplyTaskFactory"})
+    void shouldProposeAndApplyInTheLoop(String factory) throws Exception {
+        Constructor<?> events =
+                Class.forName("com.alipay.sofa.jraft.core." + factory).getDeclaredConstructor();
+        events.setAccessible(true);
+
+        // Other tests of this process can keep the loop busy.
+        await().atMost(Pool.PATIENCE).until(() -> runsInTheLoop((EventFactory<?>) events.newInstance()));
+    }
+
+    private static <T> boolean runsInTheLoop(EventFactory<T> events) {
+        CompletableFuture<Boolean> isInLoop = new CompletableFuture<>();
+        SharedDisruptor<T> shared = (SharedDisruptor<T>) SharedDisruptor.create(events, 2);
+        shared.handleEventsWith((event, sequence, endsBatch) -> isInLoop.complete(RaftThreads.STEPS.isCurrent()));
+        shared.start().publishEvent((event, sequence) -> {});
+        return isInLoop.join();
     }
 }
