@@ -215,6 +215,7 @@ public final class GroupStateMachine implements StateMachine {
         overlay.keys(Family.ITEMS).forEach(key -> recentWrites.record(key, index));
         store.write(batch);
         cached.written(batch);
+        prefetch.items().written(batch);
         itemSizes.record(batch);
         vectors.changed(batch);
         splitPreparation.written(batch);
@@ -271,6 +272,7 @@ public final class GroupStateMachine implements StateMachine {
                 List.copyOf(command.voters()));
         splitPreparation.finish(command);
         GroupSplitter.perform(store, ownership, split, position, bootstrap);
+        prefetch.items().clear();
         // Must happen before the new group can be bootstrapped and written to; see respond.
         rules = rules(ownership.without(split));
         // A repair of the new group could delete files that the snapshot needs.
@@ -361,6 +363,7 @@ public final class GroupStateMachine implements StateMachine {
         vectors.forget();
         comparison.discardSnapshot();
         stored().importFrom(directory, manifest, replaced);
+        prefetch.items().clear();
 
         rules = rules(HashOwnership.of(store, shard));
         cached = new CachedState(store, shard.group());

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.statemachine.item.ExpectedRead;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
+import dev.tepui.storage.group.store.PrefetchedItems;
 import dev.tepui.storage.group.store.Prefetcher;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.command.Command;
@@ -27,6 +28,7 @@ final class LogPrefetch {
     private final int group;
     private final Store store;
     private final Prefetcher prefetcher;
+    private final PrefetchedItems items;
     private final LargeItemPermits permits;
 
     /** The latest consecutive entries that were prefetched on arrival. */
@@ -47,13 +49,19 @@ final class LogPrefetch {
         this.store = store;
         this.prefetcher = prefetcher;
         this.permits = permits;
+        items = prefetcher.newItems(store);
+    }
+
+    /** The items that have been read. Every change of the group's items must be reported to them. */
+    PrefetchedItems items() {
+        return items;
     }
 
     /** Starts the reads of a command. Thread-safe and non-blocking. */
     void start(Command command) {
         ExpectedRead.forEach(command, read -> {
             if (prefetcher.isWorthwhile(read.key().table())) {
-                prefetcher.submit(read.key().table(), () -> read.load(store, group));
+                prefetcher.submit(read.key().table(), () -> read.load(store, group, items));
             }
         });
     }
@@ -97,7 +105,8 @@ final class LogPrefetch {
         int table = new BinaryReader(key).getInt();
         if (prefetcher.isWorthwhile(table)) {
             hasReadSlowTable = true;
-            return state.get(Family.ITEMS, key);
+            byte[] item = items.take(key);
+            return item == Store.NOT_IN_MEMORY ? state.get(Family.ITEMS, key) : item;
         }
         return prefetcher.measure(table, () -> state.get(Family.ITEMS, key));
     }

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads items into the block cache in parallel, so that a group that applies its log does not wait for each in turn.
- * That costs a second lookup and a thread switch, so it is done only for tables whose reads wait for the disk. It
- * affects only timing, never a result. Thread-safe; concurrent updates of a score may be lost.
+ * Loads items in parallel, so that a group that applies its log does not wait for each in turn. That costs a thread
+ * switch, so it is done only for tables whose reads wait for the disk. It affects only timing, never a result.
+ * Thread-safe; concurrent updates of a score may be lost.
  */
 public final class Prefetcher {
     /** The length of the threads' queue. A waiting read retains only its key. */
@@ -39,11 +39,17 @@ public final class Prefetcher {
     private final Executor threads;
     private final LongSupplier nanos;
     private final AtomicIntegerArray scores = new AtomicIntegerArray(SLOTS);
+    private final PrefetchedItems.Slots items = new PrefetchedItems.Slots();
 
     /** Creates a prefetcher that times reads with a monotonic clock. */
     public Prefetcher(Executor threads, LongSupplier nanos) {
         this.threads = threads;
         this.nanos = nanos;
+    }
+
+    /** Creates the place for the prefetched items of one group. */
+    public PrefetchedItems newItems(Store store) {
+        return new PrefetchedItems(store, items);
     }
 
     /** Whether enough of a table's recent reads have waited for the disk. */

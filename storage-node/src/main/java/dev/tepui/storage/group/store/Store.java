@@ -79,9 +79,12 @@ public interface Store extends ReadView, AutoCloseable {
      */
     byte[] getFromMemory(Family family, byte[] key);
 
-    /** Reads a key only so that the next read finds it in memory. */
-    default void load(Family family, byte[] key) {
-        get(family, key);
+    /**
+     * Reads a key into the cache. Returns what {@link #get} would, but may return {@link #NOT_IN_MEMORY} instead of
+     * copying more than 4 KiB to the heap.
+     */
+    default byte[] load(Family family, byte[] key) {
+        return get(family, key);
     }
 
     /** See {@link #getFromMemory}; compared by identity. */

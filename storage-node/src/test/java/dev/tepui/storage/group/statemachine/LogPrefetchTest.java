@@ -16,6 +16,7 @@ import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.item.Bytes;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LogPrefetchTest {
     private static final int TABLE = 7;
@@ -148,6 +150,29 @@ class LogPrefetchTest {
                         CommandCodec.decodeReply(machine.apply(List.of(entry)).getFirst()))
                 .containsExactly(Machines.created(3), Machines.replaced(3, 5));
         assertPrefetchedOnce(2);
+    }
+
+    @Test
+    void shouldNotReadAPrefetchedItemAgain() {
+        List<Entry> entries = receive(puts(TABLE, 1));
+        cache.clear();
+
+        machine.applyAll(entries);
+
+        assertPrefetchedOnce(1);
+    }
+
+    @Test
+    void shouldDiscardWhatWasPrefetchedBeforeASnapshot(@TempDir Path directory) {
+        GroupStateMachine leader = new GroupStateMachine(new Shard(0, 0, 0xFFFF), new MemoryStore());
+        leader.applyAll(receive(List.of(entry(put(TABLE, 100, 3)))));
+        leader.exportTo(directory);
+
+        machine.importFrom(directory);
+
+        assertThat(machine.apply(List.of(entry(put(TABLE, 100, 5)))))
+                .map(CommandCodec::decodeReply)
+                .containsExactly(Machines.replaced(3, 5));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.statemachine.item;
 
 import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.PrefetchedItems;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
@@ -55,21 +56,21 @@ public record ExpectedRead(ItemKey key, LocalIndexes indexes) {
     }
 
     /** Loads the item and the records that accompany it. Blocks on the disk. */
-    public void load(Store store, int group) {
-        loadFrom(key.table(), store);
+    public void load(Store store, int group, PrefetchedItems items) {
+        loadFrom(key.table(), items);
         TableStatistics statistics = TableStatistics.of(store, group, key.table());
         if (statistics.stamping() != null) {
-            loadFrom(statistics.stamping().number(), store);
+            loadFrom(statistics.stamping().number(), items);
         }
         if (statistics.gate() != null) {
-            loadFrom(statistics.gate().versionsNumber(), store);
+            loadFrom(statistics.gate().versionsNumber(), items);
         }
         if (indexes != null) {
             store.load(Family.STATISTICS, IndexTransition.collectionKey(group, key, indexes));
         }
     }
 
-    private void loadFrom(int table, Store store) {
-        store.load(Family.ITEMS, StoreLayout.item(table, key.hash(), key.key()));
+    private void loadFrom(int table, PrefetchedItems items) {
+        items.load(StoreLayout.item(table, key.hash(), key.key()));
     }
 }

@@ -195,8 +195,8 @@ public final class RocksStore implements Store {
     }
 
     @Override
-    public void load(Family family, byte[] key) {
-        now.load(family, key);
+    public byte[] load(Family family, byte[] key) {
+        return now.load(family, key);
     }
 
     @Override

@@ -4,7 +4,9 @@ import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
+import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
+import java.util.Arrays;
 import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -32,6 +34,8 @@ final class RocksView implements ReadView {
         }
     }
 
+    private static final int LOADED_BYTES_MAX = 4_096;
+
     private final Source source;
     private final OpenObjects open;
     private final ReadOptions pointReads;
@@ -47,22 +51,28 @@ final class RocksView implements ReadView {
 
     @Override
     public byte[] get(Family family, byte[] key) {
-        open.gate().enter();
-        try {
-            byte[] value = source.database().get(source.families().get(family), pointReads, key);
-            return source.open(family, key, value);
-        } catch (RocksDBException e) {
-            throw source.integrity().ofRead("reading " + family.diskName(), e);
-        } finally {
-            open.gate().leave();
-        }
+        return read(family, key, null);
     }
 
-    /** Like {@link #get}, but neither decrypts the value nor copies it to the heap. */
-    void load(Family family, byte[] key) {
+    /** See {@link Store#load}. */
+    byte[] load(Family family, byte[] key) {
+        return read(family, key, new byte[LOADED_BYTES_MAX]);
+    }
+
+    private byte[] read(Family family, byte[] key, byte[] bufferOrNull) {
         open.gate().enter();
         try {
-            source.database().get(source.families().get(family), pointReads, key, new byte[0]);
+            ColumnFamilyHandle handle = source.families().get(family);
+            if (bufferOrNull == null) {
+                return source.open(family, key, source.database().get(handle, pointReads, key));
+            }
+            int length = source.database().get(handle, pointReads, key, bufferOrNull);
+            if (length == RocksDB.NOT_FOUND) {
+                return null;
+            }
+            return length > bufferOrNull.length
+                    ? Store.NOT_IN_MEMORY
+                    : source.open(family, key, Arrays.copyOf(bufferOrNull, length));
         } catch (RocksDBException e) {
             throw source.integrity().ofRead("reading " + family.diskName(), e);
         } finally {

@@ -86,7 +86,7 @@ class RocksStoreTest {
             store.flush();
             assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isSameAs(Store.NOT_IN_MEMORY);
 
-            store.load(Family.ITEMS, bytes("a"));
+            assertThat(store.load(Family.ITEMS, bytes("a"))).isEqualTo(bytes("1"));
 
             assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isEqualTo(bytes("1"));
         }
@@ -444,5 +444,17 @@ class RocksStoreTest {
 
     private static byte[] bytes(String text) {
         return text.getBytes(UTF_8);
+    }
+
+    @Test
+    void shouldReturnALoadedValueOnlyIfItIsSmall() {
+        try (RocksStore store = RocksStore.open(directory, SMALL)) {
+            put(store, Family.ITEMS, "small", "x".repeat(4_096));
+            put(store, Family.ITEMS, "large", "x".repeat(4_097));
+
+            assertThat(store.load(Family.ITEMS, bytes("small"))).hasSize(4_096);
+            assertThat(store.load(Family.ITEMS, bytes("large"))).isSameAs(Store.NOT_IN_MEMORY);
+            assertThat(store.load(Family.ITEMS, bytes("absent"))).isNull();
+        }
     }
 }
