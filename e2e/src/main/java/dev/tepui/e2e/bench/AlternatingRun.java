@@ -10,6 +10,9 @@ import java.util.List;
 final class AlternatingRun {
     static final int ROUNDS = 3;
 
+    /** Write rates vary most, and get more turns. */
+    private static final int WRITE_ROUNDS = 11;
+
     /** The paced load, as a share of the first system's peak rate. */
     private static final double STEADY_SHARE = 1.0 / 3;
 
@@ -28,9 +31,10 @@ final class AlternatingRun {
     }
 
     void run() throws IOException {
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < WRITE_ROUNDS; round++) {
+            boolean isFull = round >= WRITE_ROUNDS - ROUNDS;
             for (Contender contender : contenders) {
-                contender.takeTurn(() -> measureRound(contender));
+                contender.takeTurn(() -> isFull ? measureRound(contender) : measureWrites(contender));
             }
         }
         for (Contender contender : contenders) {
@@ -41,7 +45,7 @@ final class AlternatingRun {
         }
     }
 
-    private Void measureRound(Contender contender) throws IOException {
+    private Measurement measureWrites(Contender contender) throws IOException {
         Contender.Client client = contender.client();
         PeerResults results = contender.results();
         Load saturation = Load.closed(connections, size.measured());
@@ -50,6 +54,14 @@ final class AlternatingRun {
         Measurement writes = contender.measure(client.put(), saturation);
         results.put(writes, Figure.WRITES, Figure.WRITE_CPU);
         results.put(contender.measureOneConnection(size.measured()), Figure.LONE_WRITES, Figure.LONE_WRITE_CPU);
+        return writes;
+    }
+
+    private Void measureRound(Contender contender) throws IOException {
+        Contender.Client client = contender.client();
+        PeerResults results = contender.results();
+        Load saturation = Load.closed(connections, size.measured());
+        Measurement writes = measureWrites(contender);
         double reference = contenders.getFirst().results().get(Figure.WRITES).orElseThrow();
         double rate = Math.min(STEADY_SHARE * reference, STEADY_SHARE_MAX * writes.perSecond());
         Measurement steady = contender.measure(client.put(), Load.paced(connections, size.steady(), rate));

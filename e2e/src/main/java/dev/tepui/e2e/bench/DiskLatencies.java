@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * turns, and each figure is the median of its turns.
  */
 final class DiskLatencies {
-    private static final int TURNS = 5;
+    private static final int TURNS = 9;
     private static final int LARGE_ITEM_CONNECTIONS = 16;
     private static final Dataset LARGE_ITEMS = new Dataset("documents", 1, 1_000, RandomItems.text(60_000));
 

@@ -9,7 +9,7 @@ import java.util.List;
  * same compiled code. Tepui and its {@link Variant}s take turns.
  */
 final class GroupCountScaling {
-    private static final int TURNS = 5;
+    private static final int TURNS = 11;
     private static final List<Integer> BUSY_GROUPS = List.of(1, 3, 12);
 
     private record Pool(String name, Contender turns, Partitions partitions) {}

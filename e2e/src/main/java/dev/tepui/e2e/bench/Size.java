@@ -163,8 +163,8 @@ record Size(
     static final Size DISKS = new Size(
             Subject.DISKS,
             new WarmUp(Duration.ofSeconds(15), Duration.ofSeconds(75)),
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(5),
+            Duration.ofSeconds(3),
+            Duration.ofSeconds(3),
             List.of(96),
             List.of(800_000L));
 
@@ -173,7 +173,7 @@ record Size(
 
     /** Writes to one, three and twelve groups. */
     static final Size GROUPS =
-            peers(Subject.GROUPS, Duration.ofSeconds(105), Duration.ofSeconds(4), Duration.ofSeconds(4));
+            peers(Subject.GROUPS, Duration.ofSeconds(105), Duration.ofSeconds(3), Duration.ofSeconds(3));
 
     /** Smoke test of {@link #GROUPS}. */
     static final Size GROUPS_SMOKE = new Size(Subject.GROUPS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
