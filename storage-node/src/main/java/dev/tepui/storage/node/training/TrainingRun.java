@@ -73,7 +73,8 @@ public final class TrainingRun {
                 | InterruptedException
                 | ExecutionException
                 | GeneralSecurityException
-                | RuntimeException failure) {
+                | RuntimeException
+                | Error failure) {
             LOG.error("the training run failed", failure);
             Runtime.getRuntime().halt(1);
         }
