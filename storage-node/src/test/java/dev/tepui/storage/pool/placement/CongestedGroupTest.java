@@ -34,11 +34,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a member does not flood the log of a group whose leader applies nothing for several seconds. */
 class CongestedGroupTest {
     private static final String LEADER = "b0:1";
     private static final Bytes KEY = new Bytes(new byte[1]);
+    private static final Command DELETE =
+            new Command.DeleteItem(new ItemWrite(new ItemKey(1, 0, KEY), null, ItemWrite.Returns.NOTHING, null));
 
     private final VirtualTime time = new VirtualTime();
     private final Random random = new Random(1);
@@ -49,6 +53,7 @@ class CongestedGroupTest {
     private Router follower;
     private int itemBytes;
     private int proposals;
+    private boolean readsFromDisk;
 
     @BeforeEach
     void startRouters() {
@@ -89,15 +94,24 @@ class CongestedGroupTest {
     @Test
     void shouldThrottleSmallWritesToLargeItems() {
         itemBytes = ItemSize.ITEM_MAX_BYTES;
-        Command delete =
-                new Command.DeleteItem(new ItemWrite(new ItemKey(1, 0, KEY), null, ItemWrite.Returns.NOTHING, null));
 
-        List<CompletableFuture<Reply>> replies = writeDuringCongestion(20, delete, 2);
+        List<CompletableFuture<Reply>> replies = writeDuringCongestion(20, DELETE, 2);
 
         assertThat(replies)
                 .filteredOn(CompletableFuture::isCompletedExceptionally)
                 .hasSize(18)
                 .allMatch(reply -> reply.exceptionNow() instanceof Groups.OverloadedException);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 100", "true, 70"})
+    void shouldAdmitFewerWritesThatReadTheDisk(boolean isUncached, int admitted) {
+        readsFromDisk = isUncached;
+
+        IntStream.range(0, 100).forEach(write -> follower.write(0, DELETE));
+        time.pass(90);
+
+        assertThat(proposals).isEqualTo(admitted);
     }
 
     private List<CompletableFuture<Reply>> writeDuringCongestion(int count, Command command, int expectedProposals) {
@@ -149,6 +163,11 @@ class CongestedGroupTest {
         @Override
         public int recentItemBytes(int ofGroup, int table) {
             return itemBytes;
+        }
+
+        @Override
+        public boolean readsFromDisk(int table) {
+            return readsFromDisk;
         }
 
         @Override
