@@ -17,6 +17,7 @@ final class BriefTasks {
     /** The tasks get at most one part in this many of the loop's time. */
     private static final int TIME_PARTS = 4;
 
+    /** Also the longest that one task can hold up a {@link TaskLoop}. */
     private static final long BURST_NANOS = 20_000_000;
 
     private final Executor loop;
@@ -48,8 +49,8 @@ final class BriefTasks {
         private void run(Runnable task, boolean isInLoop) {
             long began = nanos.getAsLong();
             task.run();
-            long duration = Math.min(nanos.getAsLong() - began, SAMPLES * BRIEF_NANOS);
-            meanNanos += (duration - meanNanos) / SAMPLES;
+            long duration = Math.min(nanos.getAsLong() - began, BURST_NANOS);
+            meanNanos += (Math.min(duration, SAMPLES * BRIEF_NANOS) - meanNanos) / SAMPLES;
             if (isInLoop) {
                 usedUntilNanos = began + Math.max(0, usedUntilNanos - began) + TIME_PARTS * duration;
             }

@@ -39,4 +39,11 @@ class BriefTasksTest {
     void shouldLeaveMostOfTheLoopsTimeToReplication() {
         assertThat(run(tasks.newSeries(), 10_000, 100, 0)).isBetween(2_400, 2_600);
     }
+
+    @Test
+    void shouldKeepAllSeriesOutOfTheLoopAfterOneHasBlockedIt() {
+        run(tasks.newSeries(), 1, 15_000, 0);
+
+        assertThat(run(tasks.newSeries(), 20, 50, 1_000)).isZero();
+    }
 }
