@@ -125,17 +125,17 @@ class DiskFaultsTest {
     @Test
     void shouldFailOverWhileIdleButNotBlameTheDiskForAPause() {
         start(3);
-        pool.processes().get(1).pause();
+        pool.processes().get(2).pause();
         await().pollDelay(Duration.ofSeconds(5))
                 .atMost(PATIENCE)
-                .until(() -> ledBy(0, 2).size() == GROUPS_WITH_CATALOGUE);
-        pool.processes().get(1).resume();
-        await().atMost(PATIENCE).until(() -> !ledBy(1).isEmpty());
+                .until(() -> ledBy(0, 1).size() == GROUPS_WITH_CATALOGUE);
+        pool.processes().get(2).resume();
+        await().atMost(PATIENCE).until(() -> !ledBy(2).isEmpty());
 
         disks.getFirst().hangSyncs();
 
         awaitFailover("stalled");
-        assertThat(pool.log(1)).doesNotContain("the disk does not respond");
+        assertThat(pool.log(2)).doesNotContain("the disk does not respond");
     }
 
     /** The stall lasts longer than a member tolerates a stalled thread. The drain starts elections. */
