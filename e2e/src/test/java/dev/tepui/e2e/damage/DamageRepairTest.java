@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.InternalServerErrorException;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
@@ -117,9 +118,14 @@ class DamageRepairTest {
         }
         FileFault.OVERWRITTEN_BLOCK.inject(table, 0.5);
 
-        // These reads meet the table file before the scrubber meets the snapshots.
+        // These reads meet the table file before the scrubber meets the snapshots. The member may then restart.
         try (DynamoDbClient own = pool.clientOf(0)) {
-            application.assertCounters(own, false);
+            SupervisedPool.patiently("the member has served a scan")
+                    .ignoreExceptionsInstanceOf(SdkException.class)
+                    .until(() -> {
+                        application.assertCounters(own, false);
+                        return true;
+                    });
         }
         scrubAndHeal();
 
