@@ -1,6 +1,7 @@
 package dev.tepui.e2e.bench;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -10,8 +11,8 @@ import java.util.List;
 final class AlternatingRun {
     static final int ROUNDS = 3;
 
-    /** Write rates vary most, and get more turns. */
-    private static final int WRITE_ROUNDS = 11;
+    /** Write rates vary most, and get many turns of a third of the usual length. */
+    static final int SHORT_TURNS = 41;
 
     /** The paced load, as a share of the first system's peak rate. */
     private static final double STEADY_SHARE = 1.0 / 3;
@@ -31,10 +32,10 @@ final class AlternatingRun {
     }
 
     void run() throws IOException {
-        for (int round = 0; round < WRITE_ROUNDS; round++) {
-            boolean isFull = round >= WRITE_ROUNDS - ROUNDS;
+        Contender.runTogether(contenders, this::measureWrites);
+        for (int round = 0; round < ROUNDS; round++) {
             for (Contender contender : contenders) {
-                contender.takeTurn(() -> isFull ? measureRound(contender) : measureWrites(contender));
+                contender.takeTurn(() -> measureRound(contender));
             }
         }
         for (Contender contender : contenders) {
@@ -45,31 +46,38 @@ final class AlternatingRun {
         }
     }
 
-    private Measurement measureWrites(Contender contender) throws IOException {
-        Contender.Client client = contender.client();
-        PeerResults results = contender.results();
-        Load saturation = Load.closed(connections, size.measured());
-        // New leaders and connections are slow at first.
-        contender.measure(client.put(), Load.closed(connections, size.measured().dividedBy(2)));
-        Measurement writes = contender.measure(client.put(), saturation);
-        results.put(writes, Figure.WRITES, Figure.WRITE_CPU);
-        results.put(contender.measureOneConnection(size.measured()), Figure.LONE_WRITES, Figure.LONE_WRITE_CPU);
-        return writes;
+    private Void measureWrites() throws IOException {
+        Duration length = size.measured().dividedBy(3);
+        for (int turn = 0; turn < SHORT_TURNS; turn++) {
+            for (Contender contender : contenders) {
+                PeerResults results = contender.results();
+                results.put(
+                        contender.measure(contender.client().put(), Load.closed(connections, length)),
+                        Figure.WRITES,
+                        Figure.WRITE_CPU);
+                results.put(contender.measureOneConnection(length), Figure.LONE_WRITES, Figure.LONE_WRITE_CPU);
+            }
+        }
+        return null;
     }
 
     private Void measureRound(Contender contender) throws IOException {
         Contender.Client client = contender.client();
         PeerResults results = contender.results();
         Load saturation = Load.closed(connections, size.measured());
-        Measurement writes = measureWrites(contender);
+        // New leaders and connections are slow at first.
+        contender.measure(client.put(), Load.closed(connections, size.measured().dividedBy(2)));
         double reference = contenders.getFirst().results().get(Figure.WRITES).orElseThrow();
-        double rate = Math.min(STEADY_SHARE * reference, STEADY_SHARE_MAX * writes.perSecond());
+        double rate = Math.min(
+                STEADY_SHARE * reference,
+                STEADY_SHARE_MAX * results.get(Figure.WRITES).orElseThrow());
         Measurement steady = contender.measure(client.put(), Load.paced(connections, size.steady(), rate));
         results.put(Figure.STEADY_RATE, steady.perSecond());
         results.put(Figure.STEADY_P50, steady.p50Millis());
         results.put(Figure.STEADY_P99, steady.p99Millis());
         results.put(contender.measure(client.getStrong(), saturation), Figure.STRONG_READS, Figure.STRONG_READ_CPU);
         if (client.transact() != null) {
+            Measurement writes = contender.measure(client.put(), saturation);
             Measurement transactions = contender.measure(client.transact(), saturation);
             results.put(Figure.TRANSACTIONS, transactions.perSecond());
             results.put(Figure.TRANSACTION_CPU, transactions.cpuMicrosPerRequest() / writes.cpuMicrosPerRequest());

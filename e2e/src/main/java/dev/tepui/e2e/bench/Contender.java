@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -68,6 +69,16 @@ final class Contender implements AutoCloseable {
         } finally {
             target().processes().forEach(ChildProcess::pause);
         }
+    }
+
+    /**
+     * Resumes several systems for turns that are too short to pause in between. A pause causes elections, and the
+     * machine's speed changes within seconds. The idle systems use a few percent of a CPU meanwhile.
+     */
+    static <T> T runTogether(List<Contender> systems, Turn<T> turns) throws IOException {
+        return systems.isEmpty()
+                ? turns.run()
+                : systems.getFirst().takeTurn(() -> runTogether(systems.subList(1, systems.size()), turns));
     }
 
     private void resume() {

@@ -9,7 +9,6 @@ import java.util.List;
  * same compiled code. Tepui and its {@link Variant}s take turns.
  */
 final class GroupCountScaling {
-    private static final int TURNS = 11;
     private static final List<Integer> BUSY_GROUPS = List.of(1, 3, 12);
 
     private record Pool(String name, Contender turns, Partitions partitions) {}
@@ -35,12 +34,7 @@ final class GroupCountScaling {
                         targets.restartableTepui(
                                 targets.variant("TEPUI_GROUPS=" + BUSY_GROUPS.getLast() + "," + variant.name()))));
             }
-            for (int turn = 0; turn < TURNS; turn++) {
-                for (Pool pool : pools) {
-                    pool.turns().takeTurn(() -> measure(pool));
-                }
-            }
-            return results.markdown();
+            return Contender.runTogether(pools.stream().map(Pool::turns).toList(), () -> alternate(pools));
         } finally {
             pools.forEach(pool -> pool.turns().close());
         }
@@ -78,15 +72,25 @@ final class GroupCountScaling {
                         + "}");
     }
 
-    private Void measure(Pool pool) throws IOException {
+    private String alternate(List<Pool> pools) throws IOException {
+        for (int turn = 0; turn < AlternatingRun.SHORT_TURNS; turn++) {
+            for (Pool pool : pools) {
+                measure(pool);
+            }
+        }
+        return results.markdown();
+    }
+
+    private void measure(Pool pool) throws IOException {
         for (int groups : BUSY_GROUPS) {
             Measurement writes = pool.turns()
                     .measure(
                             puts(pool.partitions(), groups),
-                            Load.closed(size.connections().getLast(), size.measured()));
+                            Load.closed(
+                                    size.connections().getLast(),
+                                    size.measured().dividedBy(3)));
             results.add("Writes/s, busy groups: " + groups, pool.name(), writes.perSecond());
             results.add("CPU µs per write, busy groups: " + groups, pool.name(), writes.cpuMicrosPerRequest());
         }
-        return null;
     }
 }

@@ -164,7 +164,7 @@ record Size(
             Subject.DISKS,
             new WarmUp(Duration.ofSeconds(15), Duration.ofSeconds(75)),
             Duration.ofSeconds(3),
-            Duration.ofSeconds(3),
+            Duration.ofSeconds(5),
             List.of(96),
             List.of(800_000L));
 

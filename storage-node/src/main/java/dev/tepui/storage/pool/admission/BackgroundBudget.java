@@ -68,7 +68,6 @@ public final class BackgroundBudget {
 
     private final Timing timing;
     private final int memberCpus;
-
     private final AtomicLong clientMicros = new AtomicLong();
     private final Map<Work, Totals> totals = new EnumMap<>(Work.class);
     private final Account shared;
@@ -82,7 +81,6 @@ public final class BackgroundBudget {
     public BackgroundBudget(Timing timing, int memberCpus) {
         this.timing = timing;
         this.memberCpus = memberCpus;
-
         cpus = CEILING_SHARE * memberCpus;
         long now = timing.nowNanos();
         shared = new Account(now);
