@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.InternalServerErrorException;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
@@ -121,7 +121,7 @@ class DamageRepairTest {
         // These reads meet the table file before the scrubber meets the snapshots. The member may then restart.
         try (DynamoDbClient own = pool.clientOf(0)) {
             SupervisedPool.patiently("the member has served a scan")
-                    .ignoreExceptionsInstanceOf(SdkException.class)
+                    .ignoreExceptionsInstanceOf(SdkClientException.class)
                     .until(() -> {
                         application.assertCounters(own, false);
                         return true;
