@@ -54,11 +54,6 @@ public final class CrashGuard {
             }
 
             @Override
-            public boolean runsPartsInTurn() {
-                return work.runsPartsInTurn();
-            }
-
-            @Override
             public Job.Counts run(Job job, int part) throws InterruptedException {
                 AttemptJournal.Entry entry =
                         journal.add(job.id(), part, parts.runner().machine().uuid());

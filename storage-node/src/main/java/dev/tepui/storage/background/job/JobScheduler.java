@@ -185,7 +185,7 @@ public final class JobScheduler implements Worker {
     /** The tasks of a stopped job are short, and a cancellation must not wait for other jobs. */
     private boolean hasRoom(Job job, Task task) {
         Lane lane = laneOf(job, task);
-        boolean mustWait = works.get(job.work().getClass()).runsPartsInTurn() && runsPartOf(job);
+        boolean mustWait = job.work().runsPartsInTurn() && runsPartOf(job);
         return job.stopReason() != null
                 || !mustWait
                         && running.values().stream()

@@ -15,11 +15,6 @@ public interface JobWork {
         return true;
     }
 
-    /** Returns whether a member runs only one part of a job at a time. */
-    default boolean runsPartsInTurn() {
-        return false;
-    }
-
     /**
      * Runs one part of a job. Must be idempotent: the part may have run before, partly or fully, and another node may
      * be running it concurrently.

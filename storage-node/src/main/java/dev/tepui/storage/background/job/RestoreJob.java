@@ -73,10 +73,4 @@ public final class RestoreJob implements JobWork {
         }
         return store;
     }
-
-    /** The store need not rewrite items that arrive in key order, and two parts would interleave theirs. */
-    @Override
-    public boolean runsPartsInTurn() {
-        return true;
-    }
 }

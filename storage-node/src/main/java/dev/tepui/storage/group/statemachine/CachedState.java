@@ -4,14 +4,16 @@ import dev.tepui.storage.group.statemachine.retry.RequestFilter;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.statemachine.transaction.OpenTransactions;
 import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.PrefetchedItems;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 
 /** The store as a group's applying thread sees it. It serves the lookups that every write makes from memory. */
-record CachedState(OpenTransactions transactions, RequestFilter requests) implements PointView {
+record CachedState(OpenTransactions transactions, RequestFilter requests, PrefetchedItems items) implements PointView {
     /** Loads the state. Every later change of it must be reported to {@link #written}. */
-    CachedState(Store store, int group) {
-        this(new OpenTransactions(store, group), new RequestFilter(store, group));
+    CachedState(Store store, int group, PrefetchedItems items) {
+        this(new OpenTransactions(store, group), new RequestFilter(store, group), items);
+        items.clear();
     }
 
     @Override
@@ -23,5 +25,6 @@ record CachedState(OpenTransactions transactions, RequestFilter requests) implem
     void written(WriteBatch batch) {
         transactions.written(batch);
         requests.written(batch);
+        items.written(batch);
     }
 }

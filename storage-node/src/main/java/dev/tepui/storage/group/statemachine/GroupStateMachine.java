@@ -124,7 +124,7 @@ public final class GroupStateMachine implements StateMachine {
         splitPreparation = new SplitPreparation(store, shard.group());
         vectors = new GroupVectors(memory, store, new Contents());
         rules = rules(HashOwnership.of(store, shard));
-        cached = new CachedState(store, shard.group());
+        cached = new CachedState(store, shard.group(), prefetch.items());
         imports = store.get(Family.META, StoreLayout.importing(shard.group())) == null ? 0 : 1;
         applied = hasCompleteState() ? AppliedPosition.of(store, shard.group()) : AppliedPosition.START;
         catalogue = new PublishedCatalogue(shard, store);
@@ -215,7 +215,6 @@ public final class GroupStateMachine implements StateMachine {
         overlay.keys(Family.ITEMS).forEach(key -> recentWrites.record(key, index));
         store.write(batch);
         cached.written(batch);
-        prefetch.items().written(batch);
         itemSizes.record(batch);
         vectors.changed(batch);
         splitPreparation.written(batch);
@@ -272,7 +271,7 @@ public final class GroupStateMachine implements StateMachine {
                 List.copyOf(command.voters()));
         splitPreparation.finish(command);
         GroupSplitter.perform(store, ownership, split, position, bootstrap);
-        prefetch.items().clear();
+        cached.items().clear();
         // Must happen before the new group can be bootstrapped and written to; see respond.
         rules = rules(ownership.without(split));
         // A repair of the new group could delete files that the snapshot needs.
@@ -363,10 +362,9 @@ public final class GroupStateMachine implements StateMachine {
         vectors.forget();
         comparison.discardSnapshot();
         stored().importFrom(directory, manifest, replaced);
-        prefetch.items().clear();
 
         rules = rules(HashOwnership.of(store, shard));
-        cached = new CachedState(store, shard.group());
+        cached = new CachedState(store, shard.group(), prefetch.items());
         catalogue.loadAll();
         comparison.load();
         recentWrites.reset(manifest.position().index());

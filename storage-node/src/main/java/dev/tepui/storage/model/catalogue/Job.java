@@ -102,6 +102,11 @@ public record Job(
         default boolean writesLikeAClient() {
             return false;
         }
+
+        /** Whether a member runs only one part of the job at a time. */
+        default boolean runsPartsInTurn() {
+            return false;
+        }
     }
 
     public Account account() {
@@ -212,7 +217,13 @@ public record Job(
      */
     @RecordBuilder
     public record Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup, int hashSeed)
-            implements Work, JobRestoreBuilder.With {}
+            implements Work, JobRestoreBuilder.With {
+        /** The store need not rewrite items that arrive in key order, and two parts would interleave theirs. */
+        @Override
+        public boolean runsPartsInTurn() {
+            return true;
+        }
+    }
 
     /**
      * Exports the items of an archive, or their changes, to files in a bucket.

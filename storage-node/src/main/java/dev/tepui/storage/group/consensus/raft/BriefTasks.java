@@ -17,8 +17,7 @@ final class BriefTasks {
     /** The tasks get at most one part in this many of the loop's time. */
     private static final int TIME_PARTS = 4;
 
-    /** Also the longest that one task can hold up a {@link TaskLoop}. */
-    private static final long BURST_NANOS = 20_000_000;
+    private static final long BURST_NANOS = TaskLoop.DELAY_NANOS_MAX;
 
     private final Executor loop;
     private final Executor threads;

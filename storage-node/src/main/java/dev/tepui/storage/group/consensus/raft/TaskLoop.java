@@ -17,6 +17,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class TaskLoop implements Executor {
     private static final long PATIENCE_MILLIS = 10;
+
+    /** The longest that one task can delay the others. */
+    static final long DELAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2 * PATIENCE_MILLIS);
+
     private static final int RELIEF_THREADS_MAX = 16;
 
     /** A round ends after this many passes through the queue, even if it never becomes empty. */
