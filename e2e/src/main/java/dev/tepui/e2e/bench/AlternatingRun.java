@@ -11,7 +11,6 @@ import java.util.List;
 final class AlternatingRun {
     static final int ROUNDS = 3;
 
-    /** Write rates vary most, and get many turns of a third of the usual length. */
     static final int SHORT_TURNS = 41;
 
     /** The paced load, as a share of the first system's peak rate. */
@@ -47,8 +46,8 @@ final class AlternatingRun {
     }
 
     private Void measureWrites() throws IOException {
-        Duration length = size.measured().dividedBy(3);
-        for (int turn = 0; turn < SHORT_TURNS; turn++) {
+        Duration length = size.shortTurn();
+        for (int turn = 0; turn < size.turns(SHORT_TURNS); turn++) {
             for (Contender contender : contenders) {
                 PeerResults results = contender.results();
                 results.put(

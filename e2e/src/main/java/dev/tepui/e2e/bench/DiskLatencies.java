@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
  * turns, and each figure is the median of its turns.
  */
 final class DiskLatencies {
-    private static final int TURNS = 9;
+    private static final int RATE_TURNS = 31;
+    private static final int LATENCY_TURNS = 9;
     private static final int LARGE_ITEM_CONNECTIONS = 16;
     private static final Dataset LARGE_ITEMS = new Dataset("documents", 1, 1_000, RandomItems.text(60_000));
 
@@ -24,6 +25,12 @@ final class DiskLatencies {
     }
 
     private record Pool(String name, ManagedPool managed, Contender turns) {
+        /** Waits for compactions, which would otherwise slow down the next system. */
+        void awaitIdle() throws IOException {
+            setLatency(0);
+            IdleThreshold.POOL_SETTLED.await(managed.target());
+        }
+
         void setLatency(int millis) {
             for (int member = 0; member < managed.members().addresses().size(); member++) {
                 managed.members().attachFaultyDisk(member).setLatency(Duration.ofMillis(millis));
@@ -70,13 +77,7 @@ final class DiskLatencies {
             for (Variant variant : targets.thisBuildAndVariants()) {
                 pools.add(prepare(variant.title(), targets.poolWithFaultyDisks(variant)));
             }
-            for (int turn = 0; turn < TURNS; turn++) {
-                for (Pool pool : pools) {
-                    pool.turns().takeTurn(() -> measure(pool));
-                }
-                measure(postgres);
-            }
-            return results.markdown();
+            return Contender.runTogether(pools.stream().map(Pool::turns).toList(), () -> alternate(pools, postgres));
         } finally {
             for (Pool pool : pools) {
                 pool.turns().close();
@@ -107,30 +108,46 @@ final class DiskLatencies {
                 name, pool, new Contender(new ReplicatedTarget(target, pool::restart), probe, size.measured(), null));
     }
 
-    private Void measure(Pool pool) throws IOException {
+    private String alternate(List<Pool> pools, PostgresCluster postgres) throws IOException {
         for (Operation operation : List.of(updates, reads)) {
-            for (int millis : operation.latencyMillis()) {
-                pool.setLatency(millis);
-                Measurement measured = pool.turns().measure(operation.requests(), saturation);
-                results.add(operation.row(millis), pool.name(), measured.perSecond());
-                results.add(operation.row(millis) + ": CPU µs each", pool.name(), measured.cpuMicrosPerRequest());
-                results.add(
-                        operation.row(millis) + ": errors",
-                        pool.name(),
-                        measured.result().refused());
+            for (int turn = 0; turn < size.turns(RATE_TURNS); turn++) {
+                for (Pool pool : pools) {
+                    measure(pool, operation);
+                }
+                measure(postgres, operation);
             }
         }
-        measureSmallClient(pool, 1, "updates", updates.requests(), saturation.connections());
-        measureSmallClient(pool, 0, "puts of 60 KB", largePuts, LARGE_ITEM_CONNECTIONS);
-        IdleThreshold.POOL_SETTLED.await(pool.managed().target());
-        return null;
+        for (int turn = 0; turn < size.turns(LATENCY_TURNS); turn++) {
+            for (Pool pool : pools) {
+                measureSmallClient(pool, 1, "updates", updates.requests(), saturation.connections());
+            }
+            for (Pool pool : pools) {
+                measureSmallClient(pool, 0, "puts of 60 KB", largePuts, LARGE_ITEM_CONNECTIONS);
+            }
+        }
+        return results.markdown();
+    }
+
+    /** A pool's turn is half as long as PostgreSQL's, whose new connections are slow at first. */
+    private void measure(Pool pool, Operation operation) throws IOException {
+        Load load = Load.closed(saturation.connections(), size.measured().dividedBy(2));
+        for (int millis : operation.latencyMillis()) {
+            pool.setLatency(millis);
+            Measurement measured = pool.turns().measure(operation.requests(), load);
+            results.add(operation.row(millis), pool.name(), measured.perSecond());
+            results.add(operation.row(millis) + ": CPU µs each", pool.name(), measured.cpuMicrosPerRequest());
+            results.add(
+                    operation.row(millis) + ": errors",
+                    pool.name(),
+                    measured.result().refused());
+        }
+        pool.awaitIdle();
     }
 
     private void measureSmallClient(Pool pool, int millis, String neighbour, Workload requests, int connections)
             throws IOException {
         String row = "Small client's write p50 in ms, " + millis + " ms, ";
         pool.setLatency(millis);
-        IdleThreshold.POOL_SETTLED.await(pool.managed().target());
         results.add(row + "alone", pool.name(), writeMedianMillis(pool));
         Load load = Load.closed(connections, size.steady().plus(size.steady().dividedBy(10)));
         CompletableFuture<Measurement> loading =
@@ -140,21 +157,20 @@ final class DiskLatencies {
                 "The neighbour's " + neighbour + " per second",
                 pool.name(),
                 loading.join().perSecond());
+        pool.awaitIdle();
     }
 
     private double writeMedianMillis(Pool pool) throws IOException {
         return new SmallClient(pool.managed()).measure(size.steady()).writes().getValueAtPercentile(50) / 1e3;
     }
 
-    private void measure(PostgresCluster postgres) throws IOException {
+    private void measure(PostgresCluster postgres, Operation operation) throws IOException {
         String name = "PostgreSQL " + postgres.version();
-        for (Operation operation : List.of(updates, reads)) {
-            String script = "\\set id random(1, " + table.keys().items() + ")\n" + operation.sql() + " WHERE id = :id;";
-            for (int millis : operation.latencyMillis()) {
-                postgres.disk().setLatency(Duration.ofMillis(millis));
-                results.add(operation.row(millis), name, postgres.measure(script, saturation));
-                postgres.awaitReplay();
-            }
+        String script = "\\set id random(1, " + table.keys().items() + ")\n" + operation.sql() + " WHERE id = :id;";
+        for (int millis : operation.latencyMillis()) {
+            postgres.disk().setLatency(Duration.ofMillis(millis));
+            results.add(operation.row(millis), name, postgres.measure(script, saturation));
+            postgres.awaitReplay();
         }
     }
 }

@@ -73,7 +73,7 @@ final class GroupCountScaling {
     }
 
     private String alternate(List<Pool> pools) throws IOException {
-        for (int turn = 0; turn < AlternatingRun.SHORT_TURNS; turn++) {
+        for (int turn = 0; turn < size.turns(AlternatingRun.SHORT_TURNS); turn++) {
             for (Pool pool : pools) {
                 measure(pool);
             }
@@ -86,9 +86,7 @@ final class GroupCountScaling {
             Measurement writes = pool.turns()
                     .measure(
                             puts(pool.partitions(), groups),
-                            Load.closed(
-                                    size.connections().getLast(),
-                                    size.measured().dividedBy(3)));
+                            Load.closed(size.connections().getLast(), size.shortTurn()));
             results.add("Writes/s, busy groups: " + groups, pool.name(), writes.perSecond());
             results.add("CPU µs per write, busy groups: " + groups, pool.name(), writes.cpuMicrosPerRequest());
         }

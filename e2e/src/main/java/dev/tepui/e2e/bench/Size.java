@@ -318,6 +318,16 @@ record Size(
         return new Size(Subject.VECTORS, UNTIL_SETTLED, measured, measured, List.of(1, 4), List.of(items));
     }
 
+    /** The length of a turn for figures that vary most, and therefore get many turns. */
+    Duration shortTurn() {
+        return measured.dividedBy(3);
+    }
+
+    /** Returns the number of turns, which a smoke test reduces to two. */
+    int turns(int usual) {
+        return measured.toSeconds() == 0 ? 2 : usual;
+    }
+
     /** The size that an argument of {@code make bench} names. */
     static Size named(String name) {
         return switch (name) {
