@@ -1,5 +1,6 @@
 package dev.tepui.storage.differential;
 
+import dev.tepui.storage.RandomCases;
 import static dev.tepui.storage.differential.RandomExpressionRequests.KEY;
 import static dev.tepui.storage.differential.RandomExpressionRequests.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(600)
 class ExpressionDifferentialTest {
-    private static final int ROUNDS = Integer.getInteger("expressions", 800);
+    private static final int ROUNDS = Integer.getInteger("expressions", RandomCases.of(1_200));
 
     @AutoClose
     private final TestServer server = new TestServer();

@@ -1,5 +1,6 @@
 package dev.tepui.storage.differential;
 
+import dev.tepui.storage.RandomCases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(600)
 class IndexDifferentialTest {
-    private static final int REQUESTS = Integer.getInteger("requests", 500);
+    private static final int REQUESTS = Integer.getInteger("requests", RandomCases.of(900));
 
     @AutoClose
     private final TestServer server = new TestServer();

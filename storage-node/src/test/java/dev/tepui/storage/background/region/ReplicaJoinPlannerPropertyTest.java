@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.region;
 
+import dev.tepui.storage.RandomCases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
@@ -26,7 +27,7 @@ class ReplicaJoinPlannerPropertyTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldJoinWhatFitsInAnyOrder(long seed) {
         Random random = new Random(seed);
-        for (int run = 0; run < 100; run++) {
+        for (int run = 0; run < RandomCases.of(100); run++) {
             check(random, "seed " + seed + ", run " + run);
         }
     }

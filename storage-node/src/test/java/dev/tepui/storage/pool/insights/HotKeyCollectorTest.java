@@ -1,5 +1,8 @@
 package dev.tepui.storage.pool.insights;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import dev.tepui.storage.RandomCases;
+import java.util.stream.DoubleStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.Messenger;
@@ -83,8 +86,13 @@ class HotKeyCollectorTest implements Messenger {
         return counts;
     }
 
+    /** The flattest distribution is the hardest for the sketch. */
+    static DoubleStream skews() {
+        return DoubleStream.of(0.8, 0.99, 1.2).limit(RandomCases.of(3));
+    }
+
     @ParameterizedTest
-    @ValueSource(doubles = {0.8, 0.99, 1.2})
+    @MethodSource("skews")
     void shouldFindTheTopTenOfAMillionKeys(double skew) {
         IntSupplier ranks = InsightsTables.zipf(1_000_000, skew, random);
         Map<String, Double> exact = new HashMap<>();

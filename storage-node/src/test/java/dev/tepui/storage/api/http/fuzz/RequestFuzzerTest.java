@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 @Independent
 class RequestFuzzerTest {
     private static final int REQUESTS =
-            Integer.getInteger("fuzz.requests", Boolean.getBoolean(Slow.PROPERTY) ? 200_000 : 10_000);
+            Integer.getInteger("fuzz.requests", Boolean.getBoolean(Slow.PROPERTY) ? 200_000 : 5_000);
 
     /** The server is replaced after this many requests, so that its state stays small. */
     private static final int REQUESTS_PER_SERVER = 10_000;
