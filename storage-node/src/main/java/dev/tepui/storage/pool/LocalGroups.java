@@ -40,7 +40,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -140,7 +139,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
             Placements placements,
             Member self,
             VectorMemory vectorMemory,
-            Executor prefetchThreads,
+            Prefetcher prefetcher,
             LongSupplier nanos) {}
 
     /** Creates an instance with no replicas. */
@@ -151,7 +150,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         this.placements = parts.placements();
         this.self = parts.self();
         this.vectorMemory = parts.vectorMemory();
-        this.prefetcher = new Prefetcher(parts.prefetchThreads(), nanos);
+        this.prefetcher = parts.prefetcher();
         this.memory = new MemoryView(store);
         PendingBootstrap.all(store).forEach(bootstrap -> bootstraps.put(bootstrap.child(), bootstrap));
     }

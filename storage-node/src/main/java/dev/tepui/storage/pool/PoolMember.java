@@ -115,7 +115,10 @@ public final class PoolMember implements AutoCloseable {
                 placements,
                 parts.self(),
                 parts.vectors.memory(),
-                newPool("prefetch", threads.smallReads(), Prefetcher.WAITING_MAX),
+                new Prefetcher(
+                        newPool("prefetch", threads.smallReads(), Prefetcher.WAITING_MAX),
+                        parts.scheduler()::nowNanos,
+                        parts.scheduler().machine()::cpuWaitNanos),
                 parts.scheduler()::nowNanos));
         accounts = new TableAccounts(locals::catalogue);
         vectors = newVectors();

@@ -1,5 +1,9 @@
 package dev.tepui.storage.task;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Random;
 import java.util.UUID;
@@ -18,6 +22,10 @@ public final class LocalMachine implements Machine {
 
     private static final int IDLE_THREAD_SECONDS = 15;
 
+    /** Linux reports a thread's time on a CPU, its time in the run queue, and its number of time slices. */
+    private final Path schedulerStatistics = Path.of("/proc/thread-self/schedstat");
+
+    private final boolean hasSchedulerStatistics = Files.isReadable(schedulerStatistics);
     private final Random random = new SecureRandom();
 
     private final PauseDetector pauses = new PauseDetector(System.nanoTime());
@@ -32,6 +40,17 @@ public final class LocalMachine implements Machine {
     @Override
     public long pausedNanos(long periodNanos) {
         return pauses.pausedNanos(System.nanoTime(), periodNanos);
+    }
+
+    @Override
+    public long cpuWaitNanos() {
+        try {
+            return hasSchedulerStatistics
+                    ? Long.parseLong(Files.readString(schedulerStatistics).split(" ")[1])
+                    : 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

@@ -47,4 +47,9 @@ public interface Machine {
     default long pausedNanos(long periodNanos) {
         return 0;
     }
+
+    /** The total time that the calling thread has waited for a CPU; 0 if unknown. It costs a few system calls. */
+    default long cpuWaitNanos() {
+        return 0;
+    }
 }

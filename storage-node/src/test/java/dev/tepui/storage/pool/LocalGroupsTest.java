@@ -3,6 +3,7 @@ package dev.tepui.storage.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.group.store.Prefetcher;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.group.vector.VectorMemory;
@@ -39,7 +40,7 @@ class LocalGroupsTest {
             new Placements(Placement.initial(members, 1)),
             members.members().getFirst(),
             new VectorMemory(0),
-            Runnable::run,
+            Prefetcher.NONE,
             System::nanoTime));
 
     /** Otherwise the reply would miss an item that the group has. */

@@ -18,7 +18,7 @@ public final class Prefetcher {
     public static final int WAITING_MAX = 4_096;
 
     /** Never prefetches, because no read takes any time. */
-    public static final Prefetcher NONE = new Prefetcher(Runnable::run, () -> 0);
+    public static final Prefetcher NONE = new Prefetcher(Runnable::run, () -> 0, () -> 0);
 
     private static final Logger LOG = LoggerFactory.getLogger(Prefetcher.class);
 
@@ -33,18 +33,28 @@ public final class Prefetcher {
 
     private static final int SCORE_MAX = 4 * SCORE_TO_PREFETCH;
 
+    /** One prefetch in this many is timed, and counts for all of them. */
+    private static final int SAMPLING = 8;
+
     /** Tables whose numbers differ by a multiple of this share a score, which bounds the memory. */
     private static final int SLOTS = 1024;
 
     private final Executor threads;
     private final LongSupplier nanos;
+    private final LongSupplier cpuWaitNanos;
+    private final AtomicIntegerArray prefetches = new AtomicIntegerArray(SLOTS);
     private final AtomicIntegerArray scores = new AtomicIntegerArray(SLOTS);
     private final PrefetchedItems.Slots items = new PrefetchedItems.Slots();
 
-    /** Creates a prefetcher that times reads with a monotonic clock. */
-    public Prefetcher(Executor threads, LongSupplier nanos) {
+    /**
+     * Creates a prefetcher that times reads with a monotonic clock.
+     *
+     * @param cpuWaitNanos the total time that the calling thread has waited for a CPU
+     */
+    public Prefetcher(Executor threads, LongSupplier nanos, LongSupplier cpuWaitNanos) {
         this.threads = threads;
         this.nanos = nanos;
+        this.cpuWaitNanos = cpuWaitNanos;
     }
 
     /** Creates the place for the prefetched items of one group. */
@@ -61,7 +71,7 @@ public final class Prefetcher {
     public byte[] measure(int table, Supplier<byte[]> read) {
         long began = nanos.getAsLong();
         byte[] value = read.get();
-        record(table, began);
+        record(table, nanos.getAsLong() - began, 1);
         return value;
     }
 
@@ -75,21 +85,30 @@ public final class Prefetcher {
     }
 
     private void run(int table, Runnable reads) {
-        long began = nanos.getAsLong();
         try {
-            reads.run();
-            record(table, began);
+            if (prefetches.getAndIncrement(Math.floorMod(table, SLOTS)) % SAMPLING == 0) {
+                record(table, timeWithoutCpuWait(reads), SAMPLING);
+            } else {
+                reads.run();
+            }
         } catch (RuntimeException failure) {
             // Applying repeats the read, and handles its failure.
             LOG.debug("cannot prefetch an item table={}", table, failure);
         }
     }
 
-    private void record(int table, long beganNanos) {
+    /** The threads preempt each other, which would otherwise keep them prefetching from a fast disk. */
+    private long timeWithoutCpuWait(Runnable reads) {
+        long waited = cpuWaitNanos.getAsLong();
+        long began = nanos.getAsLong();
+        reads.run();
+        return nanos.getAsLong() - began - (cpuWaitNanos.getAsLong() - waited);
+    }
+
+    private void record(int table, long readNanos, int reads) {
         int slot = Math.floorMod(table, SLOTS);
         int score = scores.get(slot);
-        boolean wasSlow = nanos.getAsLong() - beganNanos >= SLOW_NANOS;
-        int next = Math.clamp(score + (wasSlow ? SLOW_WEIGHT : -1), 0, SCORE_MAX);
+        int next = Math.clamp(score + reads * (readNanos >= SLOW_NANOS ? SLOW_WEIGHT : -1L), 0, SCORE_MAX);
         if (next != score) {
             scores.lazySet(slot, next);
         }

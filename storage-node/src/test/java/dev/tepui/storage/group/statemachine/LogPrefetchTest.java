@@ -36,6 +36,8 @@ class LogPrefetchTest {
     private final Set<Bytes> cache = new HashSet<>();
     private long nanos;
     private long diskNanos = 1_000_000;
+    private long cpuWaitNanos;
+    private long cpuWaitPerPrefetchNanos;
     private int prefetches;
     private int missesWhileApplying;
     private long lastIndex;
@@ -47,6 +49,7 @@ class LogPrefetchTest {
                 boolean isGet = method.getName().equals("get");
                 boolean isLoad = method.getName().equals("load");
                 prefetches += isLoad ? 1 : 0;
+                cpuWaitNanos += isLoad ? cpuWaitPerPrefetchNanos : 0;
                 if ((isGet || isLoad) && arguments[0] == Family.ITEMS && cache.add(new Bytes((byte[]) arguments[1]))) {
                     nanos += diskNanos;
                     missesWhileApplying += isGet ? 1 : 0;
@@ -59,7 +62,7 @@ class LogPrefetchTest {
             store,
             new VectorMemory(0),
             new LargeItemPermits(0),
-            new Prefetcher(task -> threads.execute(task), () -> nanos));
+            new Prefetcher(task -> threads.execute(task), () -> nanos + cpuWaitNanos, () -> cpuWaitNanos));
 
     @BeforeEach
     void detectTheSlowDisk() {
@@ -139,6 +142,20 @@ class LogPrefetchTest {
 
         machine.applyAll(receive(puts(TABLE, BATCH)));
         assertThat(prefetches).isBetween(1, BATCH / 2);
+    }
+
+    @Test
+    void shouldStopWhenItsThreadsWaitOnlyForACpu() {
+        cpuWaitPerPrefetchNanos = 3_000_000;
+        machine.applyAll(receive(puts(TABLE, 300)));
+        assertPrefetchedOnce(300);
+
+        diskNanos = 20_000;
+        machine.applyAll(receive(puts(TABLE, 300)));
+        prefetches = 0;
+        machine.applyAll(receive(puts(TABLE, BATCH)));
+
+        assertThat(prefetches).isZero();
     }
 
     @Test
