@@ -1,10 +1,10 @@
 package dev.tepui.storage.differential;
 
-import dev.tepui.storage.RandomCases;
 import static dev.tepui.storage.differential.RandomExpressionRequests.KEY;
 import static dev.tepui.storage.differential.RandomExpressionRequests.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.NaiveEvaluator;

@@ -1,8 +1,8 @@
 package dev.tepui.storage.differential;
 
-import dev.tepui.storage.RandomCases;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.property.Seed;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.tepui.storage.background.region;
 
-import dev.tepui.storage.RandomCases;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;

@@ -1,10 +1,8 @@
 package dev.tepui.storage.pool.insights;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.tepui.storage.RandomCases;
-import java.util.stream.DoubleStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.encoding.KeyCodec;
@@ -25,11 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three members count keys, and the first one merges their counts through the members' real messages. */
 class HotKeyCollectorTest implements Messenger {
