@@ -117,8 +117,7 @@ public final class PoolMember implements AutoCloseable {
                 parts.vectors.memory(),
                 new Prefetcher(
                         newPool("prefetch", threads.smallReads(), Prefetcher.WAITING_MAX),
-                        parts.scheduler()::nowNanos,
-                        parts.scheduler().machine()::cpuWaitNanos),
+                        new PrefetchClock(parts.scheduler())),
                 parts.scheduler()::nowNanos));
         accounts = new TableAccounts(locals::catalogue);
         vectors = newVectors();
@@ -445,5 +444,17 @@ public final class PoolMember implements AutoCloseable {
     public void close() {
         supervision.close();
         threadPools.forEach(ExecutorService::shutdownNow);
+    }
+
+    private record PrefetchClock(Scheduler scheduler) implements Prefetcher.Clock {
+        @Override
+        public long nowNanos() {
+            return scheduler.nowNanos();
+        }
+
+        @Override
+        public long cpuWaitNanos() {
+            return scheduler.machine().cpuWaitNanos();
+        }
     }
 }

@@ -22,7 +22,6 @@ public final class LocalMachine implements Machine {
 
     private static final int IDLE_THREAD_SECONDS = 15;
 
-    /** Linux reports a thread's time on a CPU, its time in the run queue, and its number of time slices. */
     private final Path schedulerStatistics = Path.of("/proc/thread-self/schedstat");
 
     private final boolean hasSchedulerStatistics = Files.isReadable(schedulerStatistics);
@@ -45,12 +44,15 @@ public final class LocalMachine implements Machine {
     @Override
     public long cpuWaitNanos() {
         try {
-            return hasSchedulerStatistics
-                    ? Long.parseLong(Files.readString(schedulerStatistics).split(" ")[1])
-                    : 0;
+            return hasSchedulerStatistics ? parseCpuWait(Files.readString(schedulerStatistics)) : 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Linux reports a thread's time on a CPU, its time in the run queue, and its number of time slices. */
+    static long parseCpuWait(String statistics) {
+        return Long.parseLong(statistics.split(" ")[1]);
     }
 
     @Override

@@ -13,7 +13,6 @@ record CachedState(OpenTransactions transactions, RequestFilter requests, Prefet
     /** Loads the state. Every later change of it must be reported to {@link #written}. */
     CachedState(Store store, int group, PrefetchedItems items) {
         this(new OpenTransactions(store, group), new RequestFilter(store, group), items);
-        items.clear();
     }
 
     @Override

@@ -364,6 +364,7 @@ public final class GroupStateMachine implements StateMachine {
         stored().importFrom(directory, manifest, replaced);
 
         rules = rules(HashOwnership.of(store, shard));
+        prefetch.items().clear();
         cached = new CachedState(store, shard.group(), prefetch.items());
         catalogue.loadAll();
         comparison.load();

@@ -3,7 +3,6 @@ package dev.tepui.storage.group.store;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +17,7 @@ public final class Prefetcher {
     public static final int WAITING_MAX = 4_096;
 
     /** Never prefetches, because no read takes any time. */
-    public static final Prefetcher NONE = new Prefetcher(Runnable::run, () -> 0, () -> 0);
+    public static final Prefetcher NONE = new Prefetcher(Runnable::run, () -> 0);
 
     private static final Logger LOG = LoggerFactory.getLogger(Prefetcher.class);
 
@@ -40,21 +39,26 @@ public final class Prefetcher {
     private static final int SLOTS = 1024;
 
     private final Executor threads;
-    private final LongSupplier nanos;
-    private final LongSupplier cpuWaitNanos;
+    private final Clock clock;
     private final AtomicIntegerArray prefetches = new AtomicIntegerArray(SLOTS);
     private final AtomicIntegerArray scores = new AtomicIntegerArray(SLOTS);
     private final PrefetchedItems.Slots items = new PrefetchedItems.Slots();
 
-    /**
-     * Creates a prefetcher that times reads with a monotonic clock.
-     *
-     * @param cpuWaitNanos the total time that the calling thread has waited for a CPU
-     */
-    public Prefetcher(Executor threads, LongSupplier nanos, LongSupplier cpuWaitNanos) {
+    /** Times the reads of the calling thread. */
+    public interface Clock {
+        /** Returns monotonic time. */
+        long nowNanos();
+
+        /** Returns the total time that the calling thread has waited for a CPU; 0 if unknown. */
+        default long cpuWaitNanos() {
+            return 0;
+        }
+    }
+
+    /** Creates a prefetcher for which no table is slow yet. */
+    public Prefetcher(Executor threads, Clock clock) {
         this.threads = threads;
-        this.nanos = nanos;
-        this.cpuWaitNanos = cpuWaitNanos;
+        this.clock = clock;
     }
 
     /** Creates the place for the prefetched items of one group. */
@@ -64,14 +68,17 @@ public final class Prefetcher {
 
     /** Whether enough of a table's recent reads have waited for the disk. */
     public boolean isWorthwhile(int table) {
-        return scores.get(Math.floorMod(table, SLOTS)) >= SCORE_TO_PREFETCH;
+        return scores.get(slotOf(table)) >= SCORE_TO_PREFETCH;
     }
 
-    /** Runs and times a read that was not prefetched. */
+    /**
+     * Runs and times a read that was not prefetched. The applying thread is preempted too rarely to start prefetching,
+     * so it is spared the system calls that measure waits for a CPU.
+     */
     public byte[] measure(int table, Supplier<byte[]> read) {
-        long began = nanos.getAsLong();
+        long began = clock.nowNanos();
         byte[] value = read.get();
-        record(table, nanos.getAsLong() - began, 1);
+        record(table, clock.nowNanos() - began, 1);
         return value;
     }
 
@@ -86,7 +93,7 @@ public final class Prefetcher {
 
     private void run(int table, Runnable reads) {
         try {
-            if (prefetches.getAndIncrement(Math.floorMod(table, SLOTS)) % SAMPLING == 0) {
+            if (prefetches.getAndIncrement(slotOf(table)) % SAMPLING == 0) {
                 record(table, timeWithoutCpuWait(reads), SAMPLING);
             } else {
                 reads.run();
@@ -99,18 +106,22 @@ public final class Prefetcher {
 
     /** The threads preempt each other, which would otherwise keep them prefetching from a fast disk. */
     private long timeWithoutCpuWait(Runnable reads) {
-        long waited = cpuWaitNanos.getAsLong();
-        long began = nanos.getAsLong();
+        long waited = clock.cpuWaitNanos();
+        long began = clock.nowNanos();
         reads.run();
-        return nanos.getAsLong() - began - (cpuWaitNanos.getAsLong() - waited);
+        return clock.nowNanos() - began - (clock.cpuWaitNanos() - waited);
     }
 
     private void record(int table, long readNanos, int reads) {
-        int slot = Math.floorMod(table, SLOTS);
+        int slot = slotOf(table);
         int score = scores.get(slot);
         int next = Math.clamp(score + reads * (readNanos >= SLOW_NANOS ? SLOW_WEIGHT : -1L), 0, SCORE_MAX);
         if (next != score) {
             scores.lazySet(slot, next);
         }
+    }
+
+    private static int slotOf(int table) {
+        return Math.floorMod(table, SLOTS);
     }
 }

@@ -62,7 +62,17 @@ class LogPrefetchTest {
             store,
             new VectorMemory(0),
             new LargeItemPermits(0),
-            new Prefetcher(task -> threads.execute(task), () -> nanos + cpuWaitNanos, () -> cpuWaitNanos));
+            new Prefetcher(task -> threads.execute(task), new Prefetcher.Clock() {
+                @Override
+                public long nowNanos() {
+                    return nanos + cpuWaitNanos;
+                }
+
+                @Override
+                public long cpuWaitNanos() {
+                    return cpuWaitNanos;
+                }
+            }));
 
     @BeforeEach
     void detectTheSlowDisk() {
