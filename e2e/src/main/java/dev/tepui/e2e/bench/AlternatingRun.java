@@ -31,7 +31,7 @@ final class AlternatingRun {
     }
 
     void run() throws IOException {
-        Contender.runTogether(contenders, this::measureWrites);
+        Contender.runTogether(contenders, this::measureRates);
         for (int round = 0; round < ROUNDS; round++) {
             for (Contender contender : contenders) {
                 contender.takeTurn(() -> measureRound(contender));
@@ -45,7 +45,7 @@ final class AlternatingRun {
         }
     }
 
-    private Void measureWrites() throws IOException {
+    private Void measureRates() throws IOException {
         Duration length = size.shortTurn();
         for (int turn = 0; turn < size.turns(SHORT_TURNS); turn++) {
             for (Contender contender : contenders) {
@@ -55,6 +55,10 @@ final class AlternatingRun {
                         Figure.WRITES,
                         Figure.WRITE_CPU);
                 results.put(contender.measureOneConnection(length), Figure.LONE_WRITES, Figure.LONE_WRITE_CPU);
+                results.put(
+                        contender.measure(contender.client().getStrong(), Load.closed(connections, length)),
+                        Figure.STRONG_READS,
+                        Figure.STRONG_READ_CPU);
             }
         }
         return null;
@@ -74,7 +78,7 @@ final class AlternatingRun {
         results.put(Figure.STEADY_RATE, steady.perSecond());
         results.put(Figure.STEADY_P50, steady.p50Millis());
         results.put(Figure.STEADY_P99, steady.p99Millis());
-        results.put(contender.measure(client.getStrong(), saturation), Figure.STRONG_READS, Figure.STRONG_READ_CPU);
+
         if (client.transact() != null) {
             Measurement writes = contender.measure(client.put(), saturation);
             Measurement transactions = contender.measure(client.transact(), saturation);

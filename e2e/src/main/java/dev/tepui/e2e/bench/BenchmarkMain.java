@@ -94,7 +94,7 @@ public final class BenchmarkMain {
             case DELIVERIES -> new WriteCosts(size).run(targets);
             case SINKS -> SinkCosts.run(targets, size);
             case ISOLATION -> Isolation.run(targets, size);
-            case DISKS -> new DiskLatencies(size).run(targets);
+            case DISKS -> new DiskLatencies(targets, size).run();
             case GROUPS -> new GroupCountScaling(size).run(targets);
             case ITEMS -> new TableSizeScaling(size).run(targets.tepui(1));
             case CELLS -> CellScaling.run(targets, size);

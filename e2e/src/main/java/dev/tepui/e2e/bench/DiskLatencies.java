@@ -12,13 +12,16 @@ import java.util.concurrent.CompletableFuture;
  * turns, and each figure is the median of its turns.
  */
 final class DiskLatencies {
-    private static final int RATE_TURNS = 31;
-    private static final int LATENCY_TURNS = 9;
+    /** The rate of updates varies most, because compactions run in only some turns. */
+    private static final int UPDATE_TURNS = 71;
+
+    private static final int READ_TURNS = 25;
+    private static final int LATENCY_TURNS = 13;
     private static final int LARGE_ITEM_CONNECTIONS = 16;
     private static final Dataset LARGE_ITEMS = new Dataset("documents", 1, 1_000, RandomItems.text(60_000));
 
     /** An operation in the form of each system, and the disk latencies at which it is measured. */
-    private record Operation(String name, Workload requests, String sql, List<Integer> latencyMillis) {
+    private record Operation(String name, Workload requests, String sql, List<Integer> latencyMillis, int turns) {
         String row(int millis) {
             return name + "/s, " + millis + " ms";
         }
@@ -38,6 +41,7 @@ final class DiskLatencies {
         }
     }
 
+    private final Targets targets;
     private final Size size;
     private final RandomItems table;
     private final Load saturation;
@@ -46,7 +50,8 @@ final class DiskLatencies {
     private final Workload largePuts = Workload.put(LARGE_ITEMS).countingErrors();
     private final TurnResults results = new TurnResults();
 
-    DiskLatencies(Size size) {
+    DiskLatencies(Targets targets, Size size) {
+        this.targets = targets;
         this.size = size;
         table = new RandomItems("large", size.items().getFirst());
         saturation = Load.closed(size.connections().getFirst(), size.measured());
@@ -61,8 +66,12 @@ final class DiskLatencies {
                 1,
                 n -> "{\"TableName\":\"large\",\"Key\":{" + table.keys().key(scatter(-n)) + "}}");
         updates = new Operation(
-                "Updates", increment.countingErrors(), "UPDATE items SET requests = requests + 1", List.of(0, 1));
-        reads = new Operation("Reads", get.countingErrors(), "SELECT * FROM items", List.of(1, 4));
+                "Updates",
+                increment.countingErrors(),
+                "UPDATE items SET requests = requests + 1",
+                List.of(0, 1),
+                UPDATE_TURNS);
+        reads = new Operation("Reads", get.countingErrors(), "SELECT * FROM items", List.of(1, 4), READ_TURNS);
     }
 
     /** Chooses keys independently of each other, as pgbench does, so that both systems hit their caches alike. */
@@ -71,7 +80,7 @@ final class DiskLatencies {
     }
 
     /** Returns the results as Markdown. */
-    String run(Targets targets) throws IOException {
+    String run() throws IOException {
         List<Pool> pools = new ArrayList<>();
         try (PostgresCluster postgres = targets.postgres(table.keys().items())) {
             for (Variant variant : targets.thisBuildAndVariants()) {
@@ -95,6 +104,7 @@ final class DiskLatencies {
             }
             loader.fill(SmallClient.DATA, 0);
             loader.fill(table);
+            targets.cacheTableFiles();
             for (Operation operation : List.of(updates, reads)) {
                 size.warmUp().warm(target, target.addresses(), operation.requests(), saturation.connections());
             }
@@ -109,8 +119,19 @@ final class DiskLatencies {
     }
 
     private String alternate(List<Pool> pools, PostgresCluster postgres) throws IOException {
+        for (Pool pool : pools) {
+            // Reads from a slow disk take other code paths, which the JIT has not compiled yet.
+            pool.setLatency(1);
+            pool.turns()
+                    .measure(
+                            updates.requests(),
+                            Load.closed(saturation.connections(), size.warmUp().window()));
+            pool.awaitIdle();
+        }
         for (Operation operation : List.of(updates, reads)) {
-            for (int turn = 0; turn < size.turns(RATE_TURNS); turn++) {
+            for (int turn = 0; turn < size.turns(operation.turns()); turn++) {
+                targets.cacheTableFiles();
+                postgres.cacheTableFiles();
                 for (Pool pool : pools) {
                     measure(pool, operation);
                 }
@@ -118,6 +139,7 @@ final class DiskLatencies {
             }
         }
         for (int turn = 0; turn < size.turns(LATENCY_TURNS); turn++) {
+            targets.cacheTableFiles();
             for (Pool pool : pools) {
                 measureSmallClient(pool, 1, "updates", updates.requests(), saturation.connections());
             }

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 final class PostgresCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern RATE = Pattern.compile("^tps = ([0-9.]+)", Pattern.MULTILINE);
+    private static final String TABLE_FILES = "/base/";
     private static final String SETTINGS = """
             listen_addresses = '127.0.0.1'
             unix_socket_directories = ''
@@ -119,7 +120,7 @@ final class PostgresCluster implements AutoCloseable {
     private void startServer(Path data, int serverPort, Path logs) {
         Path log = logs.resolve("postgres-" + data.getFileName() + ".log");
         List<String> command = command("postgres", "-D", data.toString(), "--port=" + serverPort);
-        ChildProcess server = ChildProcess.start(command, disk.environment("/base/"), directory, log);
+        ChildProcess server = ChildProcess.start(command, disk.environment(TABLE_FILES), directory, log);
         processes.add(server);
         server.awaitUntil("PostgreSQL is ready; see " + log, () -> isReady(serverPort), PATIENCE);
     }
@@ -136,6 +137,10 @@ final class PostgresCluster implements AutoCloseable {
     /** The disk of all three servers. */
     FaultyDisk disk() {
         return disk;
+    }
+
+    void cacheTableFiles() throws IOException {
+        PageCache.load(directory, TABLE_FILES);
     }
 
     String version() {

@@ -247,6 +247,11 @@ final class Targets implements AutoCloseable {
         return PostgresCluster.start(items, work);
     }
 
+    /** Loads the table files of all pools into the page cache. */
+    void cacheTableFiles() throws IOException {
+        PageCache.load(work, ".sst");
+    }
+
     /** A new Kafka broker. The caller closes it. */
     KafkaBroker kafka() {
         // The broker shares the CPUs with the members and runs only for minutes, so skip the optimizing compiler.
