@@ -259,8 +259,9 @@ public final class Admission {
             delays = delays.and(state.delays.advance(wasCalm));
         }
         for (State state : gates.values()) {
-            state.pace.advance(elapsed, delays, areCpusBusy);
-            state.window.advance(elapsed, delays.lightDelay());
+            boolean hadSmallestWindow = state.window.isSmallest();
+            state.window.advance(elapsed, delays.lightDelay(), state.pace.windowMin());
+            state.pace.advance(elapsed, delays, areCpusBusy, hadSmallestWindow);
         }
         hasLightTables = delays.light() > 0;
         usage.advance(elapsed);

@@ -39,9 +39,16 @@ public enum Gate {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the gate is on the member that receives a request, which has then cost other members nothing. */
-    boolean isEntry() {
-        return this == READS || this == WRITES;
+    /**
+     * The cost that a pace admits at once. A Raft batch costs as much CPU as several writes, and delays the writes of
+     * light tables for a whole round trip, so a few large batches are better than many small ones.
+     */
+    long burst() {
+        return switch (this) {
+            case READS, READERS -> 0;
+            case WRITES -> 3_000;
+            case PROPOSALS -> 9_000;
+        };
     }
 
     /** The cost that may always be in flight, because a slow disk or a cold JVM looks like overload. */

@@ -1,9 +1,9 @@
 package dev.tepui.storage.pool.admission;
 
 /**
- * Limits the rate at which a member takes requests of heavy tables from its clients. Even the smallest {@link Window}
- * keeps threads runnable all the time, so a light request waits for a CPU at every step. The pace then keeps some CPU
- * idle. It grants credit in rounds. Not thread-safe.
+ * Limits the rate at which a gate admits requests of heavy tables. Even the smallest {@link Window} keeps threads
+ * runnable and a Raft batch in flight all the time, so a light request waits at every step. The pace keeps them idle
+ * between bursts. It grants credit in rounds. Not thread-safe.
  */
 final class Pace {
     static final long ROUND_MILLIS = 10;
@@ -21,14 +21,14 @@ final class Pace {
     private static final double GROWTH_BESIDE_LIGHT_TABLES = 1.03;
     private static final double PEAK_DECAY = 0.95;
 
-    /** A Raft batch costs as much CPU as several writes, so a slow pace must not admit them one by one. */
-    private static final double WRITE_BURST = 3_000;
+    /** Bounds the wait between two bursts. */
+    private static final int ROUNDS_PER_BURST_MAX = 10;
 
-    private final boolean appliesToGate;
-    private final double burst;
+    private final Gate gate;
     private double roundCost = Double.POSITIVE_INFINITY;
     private double credit = Double.POSITIVE_INFINITY;
     private boolean isOpen = true;
+    private boolean hasClosedInInterval;
 
     /** The highest recent cost per round. It does not decay while there is a limit. */
     private double peak;
@@ -37,8 +37,7 @@ final class Pace {
     private double admitted;
 
     Pace(Gate gate) {
-        appliesToGate = gate.isEntry();
-        burst = gate == Gate.WRITES ? WRITE_BURST : 0;
+        this.gate = gate;
     }
 
     /** A request may exceed the room, and later rounds then pay for it. */
@@ -52,21 +51,38 @@ final class Pace {
         if (isOpen) {
             credit -= cost;
             isOpen = credit > 0;
+            hasClosedInInterval |= !isOpen;
         }
     }
 
     /** Starts the next round, after {@code elapsed} of them have ended. */
     void startRound(long elapsed) {
-        credit = Math.min(credit + elapsed * roundCost, burst + roundCost);
-        isOpen |= credit > burst;
+        credit = Math.min(credit + elapsed * roundCost, burst() + roundCost);
+        isOpen |= credit > burst();
     }
 
-    /** Ends some intervals and adapts the pace. */
-    void advance(long elapsed, Delays.Summary delays, boolean areCpusBusy) {
+    /** The window that the bursts of the current interval need; 0 unless the pace has held up requests. */
+    long windowMin() {
+        return hasClosedInInterval ? burst() : 0;
+    }
+
+    private long burst() {
+        return (long) Math.min(gate.burst(), ROUNDS_PER_BURST_MAX * roundCost);
+    }
+
+    /** Ends some intervals and adapts the pace. {@code hadSmallestWindow} refers to the same gate and interval. */
+    void advance(long elapsed, Delays.Summary delays, boolean areCpusBusy, boolean hadSmallestWindow) {
+        boolean applies = switch (gate) {
+            case READS, WRITES -> true;
+            // Bursts lengthen the tail, so they begin only when the window cannot even protect the mean.
+            case PROPOSALS -> Double.isFinite(roundCost) || hadSmallestWindow && delays.lightDelay() > 1;
+            case READERS -> false;
+        };
         double used = admitted / Admission.ROUNDS_PER_INTERVAL;
         admitted = 0;
+        hasClosedInInterval = !isOpen;
         peak = Math.max(used, Double.isFinite(roundCost) ? peak : peak * Math.pow(PEAK_DECAY, elapsed));
-        if (appliesToGate && areCpusBusy && delays.areManyLightLate() && used > 0) {
+        if (applies && areCpusBusy && delays.areManyLightLate() && used > 0) {
             roundCost = Math.max(SHRINK * Math.min(roundCost, peak), Math.max(ROUND_COST_MIN, SHARE_MIN * peak));
         } else {
             roundCost *= Math.pow(delays.light() > 0 ? GROWTH_BESIDE_LIGHT_TABLES : GROWTH, elapsed);

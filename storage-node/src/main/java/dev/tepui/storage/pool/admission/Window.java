@@ -44,6 +44,10 @@ final class Window {
         return limit;
     }
 
+    boolean isSmallest() {
+        return limit == gate.floor();
+    }
+
     /** The request may exceed the room, because its cost can be higher than the whole window. */
     boolean hasRoom() {
         return sum(inFlight) < limit;
@@ -80,8 +84,9 @@ final class Window {
      *
      * @param elapsed the number of intervals since the last call; at least 1
      * @param lightDelay see {@link Delays.Summary}
+     * @param limitMin raises the gate's floor
      */
-    void advance(long elapsed, double lightDelay) {
+    void advance(long elapsed, double lightDelay, long limitMin) {
         double own = samples == 0 ? 0 : (double) latencyNanos / samples / gate.latencyMaxNanos();
         double delay = Math.max(own, lightDelay);
         if (delay > 1 && peak > 0) {
@@ -89,7 +94,7 @@ final class Window {
         } else if (peak >= limit && samples > 0) {
             limit = (long) (limit * (lightDelay > 0 ? GROWTH_BESIDE_LIGHT_TABLES : GROWTH));
         }
-        limit = Math.clamp(limit, gate.floor(), ceiling);
+        limit = Math.clamp(limit, Math.max(gate.floor(), limitMin), ceiling);
         for (int i = 1; i <= Math.min(elapsed, INTERVALS); i++) {
             inFlight[slot(interval + i)] = 0;
             overtaking[slot(interval + i)] = 0;

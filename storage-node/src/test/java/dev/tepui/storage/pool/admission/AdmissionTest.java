@@ -155,6 +155,29 @@ class AdmissionTest {
         assertThat(scans.share()).isGreaterThan(0.95);
     }
 
+    /** The writes arrive through other members, whose own gates do not hold them up. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldLeaveTheLogIdleBetweenBurstsWhileALightTableIsLate(long seed) {
+        SimulatedMember member = new SimulatedMember(Gate.PROPOSALS, seed);
+        member.slowDown(10);
+        Client light = member.writer(1, 1).openLoop(30);
+        member.measure(0, MEASURED_MILLIS);
+        long aloneMillis = light.percentileMillis(25);
+
+        Client flood = member.writer(2, 1).closedLoop(96);
+        member.measure(10_000, 4 * MEASURED_MILLIS);
+
+        assertThat(light.percentileMillis(25)).isLessThanOrEqualTo(2 * aloneMillis);
+        assertThat(flood.share()).isCloseTo(Pace.CPU_LOAD_MAX, within(0.15));
+        assertThat(flood.rejections()).isEmpty();
+
+        light.stop();
+        member.measure(ADAPTED_MILLIS, MEASURED_MILLIS);
+
+        assertThat(flood.share()).isGreaterThan(0.95);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldLetALightTableCatchUpAfterAStall(long seed) {

@@ -128,7 +128,11 @@ final class SimulatedMember {
         }
 
         long p99Millis() {
-            return latencies.stream().sorted().toList().get(latencies.size() * 99 / 100);
+            return percentileMillis(99);
+        }
+
+        long percentileMillis(int percent) {
+            return latencies.stream().sorted().toList().get(latencies.size() * percent / 100);
         }
 
         Map<Rejection, Integer> rejections() {
