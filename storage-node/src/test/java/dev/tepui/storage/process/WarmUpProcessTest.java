@@ -22,13 +22,13 @@ class WarmUpProcessTest {
                 .withInZone("a", Map.of("TEPUI_WARM_UP_SECONDS", "2"))) {
             pool.form();
             NodeProcess preferred = pool.nodes.getFirst();
-            // On a busy machine, a warm-up can end before its first response.
+            // Each of the 16 requests runs at least once, unless the machine is too busy for the time limit.
             await().pollInSameThread().atMost(PoolOfProcesses.PATIENCE).untilAsserted(() -> {
                 preferred.terminate();
 
                 pool.awaitReady(preferred.start());
 
-                assertThat(preferred.log()).containsPattern("the warm-up has ended requests=[1-9]");
+                assertThat(preferred.log()).containsPattern("the warm-up has ended requests=(1[6-9]|[2-9]\\d|\\d{3})");
             });
 
             assertThat(preferred.api("ListTables", new JsonObject()).encode()).doesNotContain("warm-up");

@@ -34,6 +34,9 @@ public final class RequestWarmUp implements NodeExtension {
     /** The requests of clients continue the warm-up for this many times its duration before the member leads. */
     private static final int LEADERSHIP_DELAY_FACTOR = 10;
 
+    /** With little CPU, the first requests take longer than the duration. Without quorum, they never end. */
+    private static final int LONGEST_FACTOR = 5;
+
     private final Duration duration;
     private final AtomicInteger completed = new AtomicInteger();
     private volatile NodeExtension.Host node;
@@ -68,7 +71,6 @@ public final class RequestWarmUp implements NodeExtension {
 
     @Override
     public CompletionStage<Void> prepare() {
-        node.api().scheduler().schedule(() -> isWarm = true, (1 + LEADERSHIP_DELAY_FACTOR) * duration.toMillis());
         CompletableFuture<Void> ended = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("warm-up").start(() -> {
             try {
@@ -81,7 +83,10 @@ public final class RequestWarmUp implements NodeExtension {
                 ended.complete(null);
             }
         });
-        return ended.thenRun(() -> LOG.info("the warm-up has ended requests={}", completed.get()));
+        return ended.thenRun(() -> {
+            LOG.info("the warm-up has ended requests={}", completed.get());
+            node.api().scheduler().schedule(() -> isWarm = true, LEADERSHIP_DELAY_FACTOR * duration.toMillis());
+        });
     }
 
     private void sendUntil(CompletableFuture<Void> ended) throws IOException {
@@ -92,8 +97,9 @@ public final class RequestWarmUp implements NodeExtension {
                 server.start().toCompletableFuture().join());
         ended.thenRun(() -> server.stop(Duration.ofSeconds(1)));
         List<String> requests = TrainingRequests.load("warm-up", secret).workload();
-        ended.completeOnTimeout(null, duration.toMillis(), TimeUnit.MILLISECONDS);
-        while (!ended.isDone()) {
+        ended.completeOnTimeout(null, LONGEST_FACTOR * duration.toMillis(), TimeUnit.MILLISECONDS);
+        long endNanos = System.nanoTime() + duration.toNanos();
+        while (!ended.isDone() && System.nanoTime() - endNanos < 0) {
             try (TrainingConnection connection = new TrainingConnection(SocketFactory.getDefault(), address)) {
                 for (String request : requests) {
                     connection.sendUntilSuccess(request);

@@ -91,9 +91,10 @@ public final class LeadershipBalancer {
         drainUntilMillis = parts.scheduler().nowMillis() + DRAINED_MILLIS;
         drained = true;
         List<CompletableFuture<Void>> moves = new ArrayList<>();
+        Map<String, CompletableFuture<Boolean>> readiness = new HashMap<>();
         for (Replica replica : parts.consensus().replicas()) {
             if (replica.isLeader() && replica.status().peers().size() > 1) {
-                moves.add(replica.transferLeadership(null).toCompletableFuture().exceptionally(failure -> {
+                moves.add(resign(replica, readiness).exceptionally(failure -> {
                     LOG.info("cannot transfer leadership group={} reason={}", replica.group(), FailureText.of(failure));
                     return null;
                 }));
@@ -102,6 +103,35 @@ public final class LeadershipBalancer {
         LOG.info("draining the member leaderships={}", moves.size());
         return CompletableFuture.allOf(moves.toArray(CompletableFuture[]::new))
                 .acceptEither(parts.scheduler().after(timeoutMillis), ended -> {});
+    }
+
+    /**
+     * In a rolling restart, one of the other voters has just started, and would make a slow leader. If all are alike,
+     * Raft chooses the one with the longest log.
+     *
+     * @param readiness the responses of the members that were asked already
+     */
+    private CompletableFuture<Void> resign(Replica replica, Map<String, CompletableFuture<Boolean>> readiness) {
+        List<String> others = replica.reachableVoters().stream()
+                .filter(voter -> !voter.equals(parts.self().address()))
+                .sorted()
+                .toList();
+        List<CompletableFuture<Boolean>> responses = others.stream()
+                .map(voter -> readiness.computeIfAbsent(voter, this::pollReadiness))
+                .toList();
+        return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .thenCompose(responded -> {
+                    List<Boolean> areReady =
+                            responses.stream().map(CompletableFuture::join).toList();
+                    return areReady.contains(true) && areReady.contains(false)
+                            ? replica.transferLeadership(others.get(areReady.indexOf(true)))
+                                    .exceptionallyCompose(failure -> replica.transferLeadership(null))
+                            : replica.transferLeadership(null);
+                });
+    }
+
+    private CompletableFuture<Boolean> pollReadiness(String address) {
+        return calls.identify(address).thenApply(MemberMessage.Response::ready).toCompletableFuture();
     }
 
     private void round() {
@@ -140,8 +170,8 @@ public final class LeadershipBalancer {
     }
 
     private void move(Replica replica, Member preferred) {
-        calls.identify(preferred.address()).thenAccept(response -> {
-            if (response.ready() && !draining()) {
+        pollReadiness(preferred.address()).thenAccept(isReady -> {
+            if (isReady && !draining()) {
                 LOG.info(
                         "transferring leadership to the preferred member group={} member={}",
                         replica.group(),

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.membership.Membership.Phase;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.simulation.FakeGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests bootstrapping a pool and rejoining it. */
@@ -263,6 +265,31 @@ class MembershipTest {
         pool.time.pass(30_000);
         assertThat(pool.nodes.get("c0").leadership.draining()).isTrue();
         pool.groups.values().forEach(group -> assertThat(group.leader()).isNotEqualTo("c0:1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a0, b0:1", "b0, a0:1"})
+    void shouldNotDrainToAMemberThatIsStillWarmingUp(String cold, String successor) throws IOException {
+        pool.startServing(ALL);
+        pool.groups.values().forEach(group -> group.lead("c0:1"));
+        pool.nodes.get(cold).ready = false;
+
+        pool.nodes.get("c0").leadership.drain(1_000);
+        pool.time.pass(1_000);
+
+        assertThat(pool.groups.values()).extracting(FakeGroup::leader).containsOnly(successor);
+    }
+
+    @Test
+    void shouldDrainEvenIfNoOtherMemberIsReady() throws IOException {
+        pool.startServing(ALL);
+        pool.groups.values().forEach(group -> group.lead("c0:1"));
+        pool.nodes.values().forEach(node -> node.ready = false);
+
+        pool.nodes.get("c0").leadership.drain(1_000);
+        pool.time.pass(1_000);
+
+        assertThat(pool.groups.values()).extracting(FakeGroup::leader).doesNotContain("c0:1");
     }
 
     @Test
