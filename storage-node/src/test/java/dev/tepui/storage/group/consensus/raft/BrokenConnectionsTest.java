@@ -39,7 +39,6 @@ class BrokenConnectionsTest {
             }
             for (int round = 0; round < ROUNDS; round++) {
                 List<CompletableFuture<Replica.Outcome>> proposals = new ArrayList<>();
-                long begin = System.nanoTime();
                 for (int i = 0; i < PROPOSALS; i++) {
                     for (int group = 0; group < GROUPS; group++) {
                         byte[] command = ("k" + i + "=" + round).getBytes(StandardCharsets.UTF_8);
@@ -52,6 +51,7 @@ class BrokenConnectionsTest {
                         breakConnections(pool, round % GROUPS);
                     }
                 }
+                long begin = System.nanoTime();
                 CompletableFuture.allOf(proposals.toArray(CompletableFuture[]::new))
                         .get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 for (int group = 0; group < GROUPS; group++) {

@@ -130,6 +130,7 @@ final class Pool implements AutoCloseable {
 
     Member leader(int group) {
         return await().atMost(PATIENCE)
+                .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> leaders(group), leaders -> leaders.size() == 1)
