@@ -17,7 +17,7 @@ final class ChartFiles {
     private static final String KUBERNETES = "1.29.0";
 
     private static final String HEADER = """
-            # Installs Tepui %s: kubectl apply --server-side -f install.yaml
+            # Installs Tepui %s: kubectl apply --server-side --force-conflicts -f install.yaml
             # To uninstall: kubectl delete -f install.yaml --selector app.kubernetes.io/component=operator
             # Without the selector, kubectl also deletes the CRDs, and with them every Table and StoragePool.
             apiVersion: v1
