@@ -2,13 +2,11 @@ package dev.tepui.images;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +63,8 @@ final class ServeTraining {
     }
 
     private static void sendRequests(List<String[]> requests, URI endpoint) throws IOException, InterruptedException {
-        try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             for (String[] fields : requests) {
                 HttpRequest request = HttpRequest.newBuilder(endpoint)
                         .header("Content-Type", "application/x-amz-json-1.0")
@@ -76,8 +75,7 @@ final class ServeTraining {
                         .build();
                 HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
                 if (response.statusCode() != 200) {
-                    throw new IllegalStateException(
-                            fields[1] + " failed in the training run: " + response.body());
+                    throw new IllegalStateException(fields[1] + " failed in the training run: " + response.body());
                 }
             }
         }
