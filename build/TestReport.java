@@ -16,7 +16,7 @@ import org.w3c.dom.NodeList;
 final class TestReport {
     private static final String UNSUPPORTED = "(Unsupported environment|Disabled on operating system): .*";
     private static final int SLOWEST = 10;
-    private static final int EXCERPT_LINES = 12;
+    private static final int EXCERPT_LINES = 20;
     private static final int EXCERPT_COLUMNS = 240;
 
     private final Map<String, Set<String>> skippedByReason = new TreeMap<>();

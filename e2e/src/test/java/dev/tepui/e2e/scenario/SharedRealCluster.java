@@ -9,15 +9,15 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /** Starts one real cluster for all tests in a run that need it, and adds its state to the report of a failed test. */
 final class SharedRealCluster implements ParameterResolver, TestExecutionExceptionHandler {
-    /** Prints every part, even if an earlier command fails. */
+    /** Prints every part, even if an earlier command fails. The summary of a run shows only the first lines. */
     private static final String DESCRIBE = """
             set +e +o pipefail
-            kubectl get nodes,pods,pvc --all-namespaces 2>&1 --no-headers
-            kubectl get events --all-namespaces --field-selector type=Warning --no-headers 2>&1 | tail -n 10
-            kubectl logs --namespace tepui-system deployment/tepui-operator 2>&1 | grep -E 'WARN|ERROR' | tail -n 10
-            kubectl logs --namespace tepui-system deployment/tepui-operator --tail 10 2>&1
             kubectl get storagepools,tables.tepui.dev --all-namespaces -o jsonpath='{range .items[*]}{.kind} \
             {.metadata.name} {.metadata.finalizers} {.status.conditions[?(@.type=="Ready")].message}{"\\n"}{end}' 2>&1
+            kubectl logs --namespace tepui-system deployment/tepui-operator 2>&1 | grep -E 'WARN|ERROR' | tail -n 10
+            kubectl get pods,pvc,nodes --all-namespaces 2>&1 --no-headers
+            kubectl get events --all-namespaces --field-selector type=Warning --no-headers 2>&1 | tail -n 10
+            kubectl logs --namespace tepui-system deployment/tepui-operator --tail 10 2>&1
             exit 0""";
 
     private static final ExtensionContext.Namespace NAMESPACE =
