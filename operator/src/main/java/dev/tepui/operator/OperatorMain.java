@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
-import io.javaoperatorsdk.operator.processing.Controller;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ApplicationConfig;
 import io.quarkus.runtime.Quarkus;
@@ -132,7 +131,7 @@ public class OperatorMain implements QuarkusApplication {
         }
         try {
             StartupRetry.run(claims::follow);
-            StartupRetry.run(operator::start);
+            ControllerStartup.run(operator);
         } catch (RuntimeException e) {
             LOG.error(
                     StartupRetry.isMisconfiguration(e)
@@ -153,8 +152,7 @@ public class OperatorMain implements QuarkusApplication {
 
     /** Registers the metrics that are available only after the controllers have started. */
     private void registerMetrics() {
-        operator.getRegisteredControllers().stream()
-                .map(controller -> (Controller<?>) controller)
+        ControllerStartup.controllers(operator)
                 .<Class<? extends HasMetadata>>map(
                         controller -> controller.getConfiguration().getResourceClass())
                 .distinct()
@@ -166,8 +164,7 @@ public class OperatorMain implements QuarkusApplication {
 
     /** Returns each cached resource of a kind once, even if several controllers watch that kind. */
     private <T extends HasMetadata> Stream<T> cached(Class<T> type) {
-        return operator.getRegisteredControllers().stream()
-                .map(controller -> (Controller<?>) controller)
+        return ControllerStartup.controllers(operator)
                 .filter(controller -> controller.getConfiguration().getResourceClass() == type)
                 .limit(1)
                 .flatMap(controller -> controller

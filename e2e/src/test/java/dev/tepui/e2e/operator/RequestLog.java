@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
@@ -41,7 +40,7 @@ final class RequestLog extends Filter {
 
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private final Map<String, Runnable> first = new ConcurrentHashMap<>();
-    private final Set<String> closing = ConcurrentHashMap.newKeySet();
+    private final Queue<String> closing = new ConcurrentLinkedQueue<>();
     private volatile Predicate<String> rejected = request -> false;
     private volatile String rejection = "";
 
@@ -70,14 +69,14 @@ final class RequestLog extends Filter {
         first.put(method + " " + path, action);
     }
 
-    /** Closes the connection of the next request with this method and path, without a response. */
+    /** Closes the connection of the next request with this method and path, without a response. Calls add up. */
     void closeOnce(String method, String path) {
         closing.add(method + " " + path);
     }
 
     /** The requests whose connection is still to be closed. */
-    Set<String> notClosedYet() {
-        return Set.copyOf(closing);
+    List<String> notClosedYet() {
+        return List.copyOf(closing);
     }
 
     @Override

@@ -28,8 +28,8 @@ public final class AdminTokens {
     private volatile Optional<Cache<StoragePool>> pools = Optional.empty();
 
     /**
-     * Called once, by the reconciler that owns the informer. Without leader election, the other reconcilers can run
-     * before that informer has started. Their calls then block, so that they do not report a failure.
+     * Called once, by the reconciler that owns the informer. Storage nodes can call the operator before that informer
+     * has started. Their calls then block, so that they are not denied.
      */
     public void readFrom(CompletableFuture<Cache<Secret>> started) {
         secrets = Optional.of(started);
