@@ -107,11 +107,7 @@ public final class IntegrityFacts {
         String obstacle = reports.obstacle().map(sentence -> " " + sentence).orElse("");
         if (!observed.allResponded()) {
             // Damage may be the reason why a member is down.
-            return Fact.isUnknown(
-                    ConditionType.DATA_VERIFIED,
-                    ConditionReason.MEMBERS_UNREACHABLE,
-                    "Waiting for reports from unreachable members: " + NameList.of(observed.unreachableMembers())
-                            + ".");
+            return AllMembersCondition.unconfirmed(ConditionType.DATA_VERIFIED, observed);
         }
         List<String> overdue = overdue(reports, status, now);
         if (!overdue.isEmpty()) {

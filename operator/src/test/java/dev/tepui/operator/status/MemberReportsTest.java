@@ -76,6 +76,10 @@ class MemberReportsTest {
                             ? new NodeResponse.Unreachable<>("refused")
                             : new NodeResponse.Ok<>(JSON.unmarshal(report.formatted(name), NodeStatus.class)));
         }
+        return reconcileWith(members);
+    }
+
+    private List<Condition> reconcileWith(Map<String, NodeResponse<NodeStatus>> members) {
         ObservedPool observed =
                 new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), Map.of());
         DesiredTls tls = JSON.unmarshal(
@@ -108,6 +112,14 @@ class MemberReportsTest {
         assertThat(values(reconcile("{\"node\": \"%s\", \"groups\": []}"))).containsOnly("False");
         assertThat(values(reconcile(null))).containsOnly("Unknown");
         assertThat(values(reconcile(COMPLIANT))).containsOnly("True");
+    }
+
+    @Test
+    void shouldNotBecomeTrueBeforeTheMembersArePolled() {
+        List<Condition> conditions = reconcileWith(Map.of());
+
+        assertThat(ABOUT_ALL).noneMatch(type -> Conditions.isTrue(conditions, type));
+        assertThat(values(reconcile(null))).containsOnly("Unknown");
     }
 
     @Test
