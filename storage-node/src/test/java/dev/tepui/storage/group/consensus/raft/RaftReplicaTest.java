@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lease, and the calls that event loops make. */
+/** The lease, and the work that must not block event loops or the Raft loop. */
 @Timeout(120)
 class RaftReplicaTest {
     private Pool pool;
@@ -55,6 +55,26 @@ class RaftReplicaTest {
 
         assertThat(leader.isLeaderWithAllVoters()).isFalse();
         assertThat(leader.holdsLease()).isFalse();
+    }
+
+    @Test
+    void shouldApplyOnlySmallBatchesInTheRaftLoop() {
+        await().atMost(Pool.PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> {
+            pool.put(0, "a", "1");
+            return largestBytesInLoop() > 0;
+        });
+
+        pool.put(0, "large", "x".repeat(64 << 10));
+        pool.awaitEqualContent(0);
+
+        assertThat(largestBytesInLoop()).isEqualTo("a=1".length());
+    }
+
+    private int largestBytesInLoop() {
+        return pool.members.stream()
+                .mapToInt(member -> member.machines.get(0).largestBytesInLoop)
+                .max()
+                .orElseThrow();
     }
 
     /** JRaft holds this lock while it syncs a vote. */

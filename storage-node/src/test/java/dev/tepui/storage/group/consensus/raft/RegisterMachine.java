@@ -46,6 +46,9 @@ final class RegisterMachine implements StateMachine {
     /** The commands received from leaders, whether applied or not. */
     final Queue<String> arrived = new ConcurrentLinkedQueue<>();
 
+    /** The size of the largest command that was applied in the Raft loop. */
+    volatile int largestBytesInLoop;
+
     /** The applied position when it became the leader. */
     volatile Position ledFrom;
 
@@ -97,6 +100,9 @@ final class RegisterMachine implements StateMachine {
             if (entry.index() <= applied.index()) {
                 replies.add(new byte[0]);
                 continue;
+            }
+            if (RaftThreads.STEPS.isCurrent()) {
+                largestBytesInLoop = Math.max(largestBytesInLoop, entry.command().length);
             }
             String[] words = new String(entry.command(), UTF_8).split("=", 2);
             String previous = read(words[0]);
