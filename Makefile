@@ -64,8 +64,8 @@ docs: ## Generate the reference pages in docs/reference from the code, and the c
 		-Dsurefire.failIfNoSpecifiedTests=false
 
 format: ## Format the Java code
-	@build/mvn -q spotless:apply
+	@build/mvn -q -Dimages spotless:apply
 
 clean: ## Remove what the build made; keeps the local cluster's data
-	@build/mvn -q clean
+	@build/mvn -q -Dimages clean
 	@rm -rf dist

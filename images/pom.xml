@@ -13,7 +13,7 @@
 
   <properties>
     <unpublished>true</unpublished>
-    <!-- build/test sets this to true when it has already built the images. -->
+    <!-- True when the images are already built, or when the module is only checked. -->
     <images.skip>false</images.skip>
   </properties>
 
