@@ -58,7 +58,7 @@ class EncryptedStoreTest {
         if (ring != null) {
             ring.activate();
         }
-        return RocksStore.open(root.resolve(member).resolve("store"), RocksStoreTest.SMALL, ring);
+        return RocksStore.open(root.resolve(member).resolve("store"), RocksStoreTest.LARGE_CACHE, ring);
     }
 
     private static byte[] key(int table, String name) {

@@ -34,6 +34,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RocksStoreTest {
     static final StoreLimits SMALL = new StoreLimits(8 << 20, 2 << 20, 0);
 
+    /**
+     * For tests that expect a block to stay cached. Write buffers are charged to random shards of the cache, and can
+     * fill one of {@link #SMALL}. Here each of the 64 shards is larger than all write buffers.
+     */
+    static final StoreLimits LARGE_CACHE = new StoreLimits(256 << 20, 2 << 20, 0);
+
     @TempDir
     Path directory;
 
@@ -67,12 +73,12 @@ class RocksStoreTest {
 
     @Test
     void shouldReadFromMemoryWithoutTouchingTheDisk() {
-        try (RocksStore store = RocksStore.open(directory, SMALL)) {
+        try (RocksStore store = RocksStore.open(directory, LARGE_CACHE)) {
             put(store, Family.ITEMS, "a", "1");
             assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isEqualTo(bytes("1"));
             assertThat(store.getFromMemory(Family.ITEMS, bytes("b"))).isNull();
         }
-        try (RocksStore store = RocksStore.open(directory, SMALL)) {
+        try (RocksStore store = RocksStore.open(directory, LARGE_CACHE)) {
             assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isSameAs(Store.NOT_IN_MEMORY);
             assertThat(get(store, Family.ITEMS, "a")).isEqualTo("1");
             assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isEqualTo(bytes("1"));
@@ -81,7 +87,7 @@ class RocksStoreTest {
 
     @Test
     void shouldKeepALoadedValueInMemory() {
-        try (RocksStore store = RocksStore.open(directory, SMALL)) {
+        try (RocksStore store = RocksStore.open(directory, LARGE_CACHE)) {
             put(store, Family.ITEMS, "a", "1");
             store.flush();
             assertThat(store.getFromMemory(Family.ITEMS, bytes("a"))).isSameAs(Store.NOT_IN_MEMORY);
