@@ -13,8 +13,8 @@
 
   <properties>
     <unpublished>true</unpublished>
-    <!-- True when the images are already built, or when the module is only checked. -->
-    <images.skip>false</images.skip>
+    <!-- The phase that builds the images; none if they are already built, or if the module is only checked. -->
+    <images.phase>process-classes</images.phase>
   </properties>
 
   <dependencies>
@@ -163,12 +163,11 @@
           <execution>
             <!-- The tests inspect the images. The other modules must be packaged, so run Maven's package phase. -->
             <id>images</id>
-            <phase>process-classes</phase>
+            <phase>${images.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
             <configuration>
-              <skip>${images.skip}</skip>
               <mainClass>dev.tepui.images.Main</mainClass>
               <arguments>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
