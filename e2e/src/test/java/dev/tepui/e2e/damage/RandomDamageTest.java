@@ -1,6 +1,7 @@
 package dev.tepui.e2e.damage;
 
 import dev.tepui.e2e.Slow;
+import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class RandomDamageTest {
         KILLED
     }
 
+    @SystemTest
     @Test
     @Timeout(600)
     void shouldRepairAFile() throws IOException {
