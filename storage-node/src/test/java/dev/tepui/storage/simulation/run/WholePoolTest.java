@@ -19,7 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the simulation of a whole pool for about a minute, and with {@code SLOW=1} for half an hour. */
 @Timeout(value = 90, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WholePoolTest {
-    private static final int RUNS = Boolean.getBoolean(Slow.PROPERTY) ? 2_000 : 8;
+    private static final boolean IS_SLOW = Boolean.getBoolean(Slow.PROPERTY);
+    private static final int RUNS = IS_SLOW ? 2_000 : 8;
+
+    /** These two add mostly bytes and time to a run, so only the slow variant repeats them. */
+    private static final Set<Feature> REPEATED_FEATURES = IS_SLOW
+            ? EnumSet.allOf(Feature.class)
+            : EnumSet.complementOf(EnumSet.of(Feature.LARGE_ITEMS, Feature.LEAP));
 
     @TempDir
     private Path directory;
@@ -43,7 +49,7 @@ class WholePoolTest {
                 random.seed(),
                 random.groups(),
                 6_000,
-                EnumSet.allOf(Feature.class),
+                REPEATED_FEATURES,
                 random.faults().stream()
                         .filter(fault -> fault.atMillis() < 6_000)
                         .toList(),
