@@ -40,10 +40,11 @@ record RaftBaseline(double perSecond, double cpuMicros, double p99Millis) {
         if (!process.awaitExit(PATIENCE)) {
             process.kill();
         }
-        MatchResult result = RESULT.matcher(Files.readString(log))
+        String output = Files.readString(log);
+        MatchResult result = RESULT.matcher(output)
                 .results()
                 .findFirst()
-                .orElseThrow(() -> new IOException(NAME + " reported no result; see " + log));
+                .orElseThrow(() -> new IOException(NAME + " reported no result. Its output:\n" + output));
         return new RaftBaseline(number(result, 1), number(result, 2), number(result, 3));
     }
 

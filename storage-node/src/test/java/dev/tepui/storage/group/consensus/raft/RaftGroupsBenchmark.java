@@ -66,7 +66,12 @@ public final class RaftGroupsBenchmark {
     private static void floor(int groups, String warmUp, int seconds) throws Exception {
         withMembers("shared", groups, children -> {
             askAll(children, "load " + warmUp);
-            List<Map<String, Double>> load = askAll(children, "load " + seconds);
+            List<Map<String, Double>> load;
+            // On a busy machine, the groups can lose their leaders, and then a window commits nothing.
+            do {
+                askAll(children, "ready");
+                load = askAll(children, "load " + seconds);
+            } while (sum(load, "proposals") == 0);
             double proposals = sum(load, "proposals");
             System.out.printf(
                     Locale.ROOT,
@@ -155,7 +160,8 @@ public final class RaftGroupsBenchmark {
     private static List<String> addresses() throws IOException {
         List<String> result = new ArrayList<>();
         for (int i = 1; i <= MEMBERS; i++) {
-            result.add("127.0.20." + i + ":" + Ports.allocate());
+            // Another run can find the same ports unused before these members listen, so the addresses differ too.
+            result.add("127.20." + ProcessHandle.current().pid() % 256 + "." + i + ":" + Ports.allocate());
         }
         return result;
     }
@@ -183,7 +189,7 @@ public final class RaftGroupsBenchmark {
                     directory.resolve("member-" + number).toString(),
                     String.join(",", addresses));
             builder.environment().put("MALLOC_ARENA_MAX", "1");
-            process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
             out = new PrintWriter(process.getOutputStream(), true);
             in = new BufferedReader(new InputStreamReader(process.getInputStream()));
         }
