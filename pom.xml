@@ -162,6 +162,10 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- A forked test JVM that hangs must not hang CI. -->
             <forkedProcessTimeoutInSeconds>${test.timeout.seconds}</forkedProcessTimeoutInSeconds>
+            <properties>
+              <!-- The temporary directory of a failed test holds the logs of its processes. -->
+              <configurationParameters>junit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS</configurationParameters>
+            </properties>
             <environmentVariables>
               <!-- Allows any character in file names, as in the images. -->
               <LC_ALL>C.UTF-8</LC_ALL>

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @SystemTest
 class ChaosTest {
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    @TempDir
     Path directory;
 
     /** These seeds use every API, and have hung syncs, a slow disk, a killed member and a full disk. */

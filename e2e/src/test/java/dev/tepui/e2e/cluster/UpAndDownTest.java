@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -30,7 +29,7 @@ class UpAndDownTest {
 
     private static final ProjectFiles PROJECT = ProjectFiles.find();
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    @TempDir
     private Path home;
 
     @AfterEach

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -52,7 +51,7 @@ class SlowRequestLogTest {
     private int follower;
 
     @BeforeAll
-    static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+    static void start(@TempDir Path directory) {
         ProjectFiles project = ProjectFiles.find();
         pool = StandalonePool.prepare(
                 directory, 3, addresses -> Map.of("TEPUI_GROUPS", "1", "TEPUI_SLOW_REQUEST_MILLIS", "10"));

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests Kafka sinks with a real broker and a pool of three members. */
@@ -44,7 +43,7 @@ class KafkaSinkTest {
     private static final String WRONG_PASSWORD = "an-outdated-password";
     private static final int MEMBERS = 3;
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    @TempDir
     static Path directory;
 
     private static KafkaBroker broker;

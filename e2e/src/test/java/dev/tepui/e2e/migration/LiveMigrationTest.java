@@ -13,7 +13,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,7 +26,7 @@ class LiveMigrationTest {
     private static final int SEEDS = Integer.getInteger("seeds", 20);
     private static final int CONCURRENT_SEEDS = 4;
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    @TempDir
     static Path directory;
 
     private static MigrationPools pools;

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -50,7 +49,7 @@ class UpgradeRecoveryTest {
     private DynamoDbClient client;
 
     @BeforeEach
-    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+    void start(@TempDir Path directory) {
         Prerequisites.orSkip(() -> released = ReleasedBinary.of("88a75d3f6"));
         pool = StandalonePool.start(released, directory, 3, options(released));
         client = DynamoDbClients.of(uri(0));

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,8 +30,7 @@ class CrashesWhileGroupsMoveTest {
     /** All groups of a small pool have moved after this many writes. */
     private static final int WRITES_MAX = 1_500 * ZONES;
 
-    /** Kept when the test fails, because it holds the logs. */
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    @TempDir
     Path root;
 
     private final RandomGenerator random = Seed.random(CrashesWhileGroupsMoveTest.class);

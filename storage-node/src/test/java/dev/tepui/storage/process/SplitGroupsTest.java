@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,8 +23,7 @@ class SplitGroupsTest {
     private static final int ROUNDS = Integer.getInteger("rounds", 20);
     private static final int ZONES = Integer.getInteger("zones", 3);
 
-    /** Kept when the test fails, because it holds the logs. */
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    @TempDir
     Path root;
 
     private final RandomGenerator random = Seed.random(SplitGroupsTest.class);
