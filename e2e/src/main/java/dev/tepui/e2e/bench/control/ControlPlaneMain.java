@@ -26,18 +26,26 @@ public final class ControlPlaneMain {
 
     static String run(ProjectFiles project, Scale scale) throws IOException {
         Path work = Files.createTempDirectory("tepui-bench");
+        String report;
         try {
-            if (scale.hasRealMembers()) {
-                try (LocalCluster cluster =
-                        LocalCluster.start(LocalClusterOptions.product(work, project), scale.refresh())) {
-                    return new ManyTables(cluster, scale).run();
-                }
+            report = measure(project, scale, work);
+        } catch (IOException | RuntimeException e) {
+            System.err.println("The benchmark failed. Its logs are in " + work);
+            throw e;
+        }
+        DirectoryTree.delete(work);
+        return report;
+    }
+
+    private static String measure(ProjectFiles project, Scale scale, Path work) throws IOException {
+        if (scale.hasRealMembers()) {
+            try (LocalCluster cluster =
+                    LocalCluster.start(LocalClusterOptions.product(work, project), scale.refresh())) {
+                return new ManyTables(cluster, scale).run();
             }
-            try (FakeCluster cluster = new FakeCluster(project, work, scale)) {
-                return new ControlPlane(cluster, scale).run();
-            }
-        } finally {
-            DirectoryTree.delete(work);
+        }
+        try (FakeCluster cluster = new FakeCluster(project, work, scale)) {
+            return new ControlPlane(cluster, scale).run();
         }
     }
 }
