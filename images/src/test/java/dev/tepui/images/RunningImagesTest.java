@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class RunningImagesTest {
     /** An otherwise unused loopback address, so that the pods' ports are free. */
-    private static final String ADDRESS = "127.65.53.2";
+    private static final long PID = ProcessHandle.current().pid();
+
+    /** The images listen on the standard ports, so builds that share a machine need different addresses. */
+    private static final String ADDRESS = "127.65.%d.%d".formatted(PID / 250 % 250, 1 + PID % 250);
 
     private static final Duration START = Duration.ofSeconds(120);
     private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.group.encryption.PoolSecret;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that no plaintext remains in the files of a complete node. */
 @Timeout(120)
 class EncryptedNodeTest {
-    private static final String ADDRESS = "127.56.0.1";
+    private static final String ADDRESS = new LoopbackNetwork().address(1);
     private static final String MARKER = "nobody-may-read-this";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.region.RegionPeers;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @Timeout(180)
 class JoinedRegionsTest {
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
@@ -45,8 +47,8 @@ class JoinedRegionsTest {
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
     private final Line line = new Line();
-    private final Region east = new Region("us-east-1", "127.59.1.1");
-    private final Region west = new Region("eu-west-1", "127.59.1.2");
+    private final Region east = new Region("us-east-1", NETWORK.address(1));
+    private final Region west = new Region("eu-west-1", NETWORK.address(2));
 
     /** A proxy that carries the traffic in both directions. */
     private final class Line {

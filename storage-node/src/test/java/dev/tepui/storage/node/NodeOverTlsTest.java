@@ -3,6 +3,7 @@ package dev.tepui.storage.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.certificates.TestCa;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a complete node serves nothing secret without TLS. */
 @Timeout(120)
 class NodeOverTlsTest {
-    private static final String HOST = "127.59.0.1";
+    private static final String HOST = new LoopbackNetwork().address(1);
 
     @TempDir
     Path directory;

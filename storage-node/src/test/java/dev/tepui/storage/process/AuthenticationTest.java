@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.Slow;
 import dev.tepui.storage.node.NodeInProcess;
 import io.vertx.core.Future;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class AuthenticationTest {
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final int ROUNDS = Integer.getInteger("rounds", Boolean.getBoolean(Slow.PROPERTY) ? 3_000 : 300);
     private static final int CLIENTS = 12;
 
@@ -53,7 +55,7 @@ class AuthenticationTest {
     /** Leaders change during the test, as they do after a restart. */
     private static final int ROUNDS_PER_TRANSFER = 25;
 
-    private static final List<String> ADDRESSES = List.of("127.53.0.1", "127.53.0.2", "127.53.0.3");
+    private static final List<String> ADDRESSES = NETWORK.addresses(3);
     private static final List<String> ZONES = List.of("a", "b", "c");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long POLL_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -89,7 +91,7 @@ class AuthenticationTest {
                     "TEPUI_ADDRESS",
                     ADDRESSES.get(i),
                     "TEPUI_MEMBERS",
-                    "a/127.53.0.1,b/127.53.0.2,c/127.53.0.3",
+                    NETWORK.members("a", "b", "c"),
                     "TEPUI_GROUPS",
                     "3",
                     "TEPUI_DATA_DIR",

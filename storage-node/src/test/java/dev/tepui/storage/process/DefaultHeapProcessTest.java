@@ -11,6 +11,7 @@ import static dev.tepui.storage.process.LargeInputs.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.api.dax.RawDax;
 import dev.tepui.storage.api.dax.cbor.CborWriter;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** No input exhausts the default heap of 256 MiB. All tests share one process, which exits when it runs out. */
 @SystemTest
 class DefaultHeapProcessTest {
-    private static final String ADDRESS = "127.51.36.1";
+    private static final String ADDRESS = new LoopbackNetwork().address(1);
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String TOO_LARGE = "Item size has exceeded the maximum allowed size";
     private static final String THROTTLED = "ThrottlingException";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.group.encryption.PoolSecret;
 import dev.tepui.storage.node.NodeInProcess;
 import dev.tepui.storage.task.DirectoryTrees;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class EncryptedPoolTest {
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final String MARKER = "nobody-may-read-this-";
     private static final List<String> ZONES = List.of("a", "b", "c");
     private static final int ITEMS = 30;
@@ -47,7 +49,7 @@ class EncryptedPoolTest {
     void formPool() throws Exception {
         secret = new PoolSecret(root.resolve("secret")).with(1);
         for (int i = 0; i < ZONES.size(); i++) {
-            clients.add(new NodeProcess(root, ZONES.get(i) + "-0", "127.57.0." + (i + 1)));
+            clients.add(new NodeProcess(root, ZONES.get(i) + "-0", NETWORK.address(i + 1)));
             members.add(start(i, false));
         }
         for (int i = 0; i < ZONES.size(); i++) {
@@ -72,9 +74,9 @@ class EncryptedPoolTest {
                 "TEPUI_NODE",
                 ZONES.get(member) + "-0",
                 "TEPUI_ADDRESS",
-                "127.57.0." + (member + 1),
+                NETWORK.address(member + 1),
                 "TEPUI_MEMBERS",
-                "a/127.57.0.1,b/127.57.0.2,c/127.57.0.3",
+                NETWORK.members("a", "b", "c"),
                 "TEPUI_DATA_DIR",
                 clients.get(member).data().toString(),
                 "TEPUI_FORM",

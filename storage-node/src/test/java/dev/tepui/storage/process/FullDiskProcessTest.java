@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -52,7 +53,7 @@ class FullDiskProcessTest {
     @BeforeEach
     void mount() throws Exception {
         disk = SmallDisk.mount(root.resolve("disk"), 64);
-        node = new NodeProcess(root, "a-0", "127.61.0.1")
+        node = new NodeProcess(root, "a-0", new LoopbackNetwork().address(1))
                 .with("TEPUI_DATA_DIR", disk.root.resolve("data").toString());
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.group.vector.ClusteredVectors;
 import dev.tepui.storage.property.Seed;
@@ -52,7 +53,7 @@ class HnswIndexProcessTest {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldBuildAnHnswIndexForManyVectorsThatAreSearched(@TempDir Path root) throws Exception {
-        try (NodeProcess node = new NodeProcess(root, "a-0", "127.62.1.1")) {
+        try (NodeProcess node = new NodeProcess(root, "a-0", new LoopbackNetwork().address(1))) {
             node.start();
             node.awaitNewestVersion();
             assertThat(node.api("CreateTable", new JsonObject(TABLE)).getInteger("status"))

@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class JobCrashProcessTest {
         for (int file = 0; file < 10; file++) {
             writeRows(Files.createDirectories(objects.resolve("files")).resolve("rows-" + file));
         }
-        try (NodeProcess node = new NodeProcess(root, "a-0", "127.51.36.9")
+        try (NodeProcess node = new NodeProcess(root, "a-0", new LoopbackNetwork().address(1))
                 .with("TEPUI_OBJECT_STORE", "file://" + objects)
                 .start()) {
             node.awaitNewestVersion();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.LoopbackNetwork;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,13 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @Timeout(180)
 class NodeProcessTest {
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
+
     @TempDir
     Path root;
 
     private NodeProcess node;
 
     private NodeProcess node() {
-        node = new NodeProcess(root, "a-0", "127.51.0.1");
+        node = new NodeProcess(root, "a-0", NETWORK.address(1));
         return node;
     }
 
@@ -168,7 +171,7 @@ class NodeProcessTest {
     void shouldRejectForeignDamagedAndLockedDirectories() throws Exception {
         node().start();
         awaitReady();
-        NodeProcess second = new NodeProcess(root, "a-0", "127.51.0.2");
+        NodeProcess second = new NodeProcess(root, "a-0", NETWORK.address(2));
         try (second) {
             assertThat(second.start().exitCode()).isEqualTo(75);
             assertThat(second.log()).contains("in use by another process");
@@ -210,7 +213,7 @@ class NodeProcessTest {
     @Test
     void shouldReportWhichPortIsInUse() throws Exception {
         for (int port : new int[] {8000, 8010, 8020}) {
-            try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getByName("127.51.0.1"))) {
+            try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getByName(NETWORK.address(1)))) {
                 assertThat(taken.isBound()).isTrue();
                 node();
                 rejects(69, String.valueOf(port));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.node.NodeInProcess;
 import io.vertx.core.Vertx;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @Timeout(180)
 class OperatorLostTest {
-    private static final List<String> ADDRESSES = List.of("127.58.0.1", "127.58.0.2", "127.58.0.3");
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
+    private static final List<String> ADDRESSES = NETWORK.addresses(3);
     private static final List<String> ZONES = List.of("a", "b", "c");
     private static final TestSigner WEB = new TestSigner("AKIAWEB", "secretOfWeb", null);
     private static final TestSigner REPORTS = new TestSigner("AKIAREPORTS", "secretOfReports", null);
@@ -58,7 +60,7 @@ class OperatorLostTest {
                     request.response()
                             .end(new JsonObject().put("answers", responses).encode());
                 }))
-                .listen(0, "127.58.0.9")
+                .listen(0, NETWORK.address(9))
                 .await();
         Path settings = Files.writeString(
                 directory.resolve("access.json"),
@@ -73,7 +75,7 @@ class OperatorLostTest {
                     "TEPUI_ADDRESS",
                     ADDRESSES.get(i),
                     "TEPUI_MEMBERS",
-                    "a/127.58.0.1,b/127.58.0.2,c/127.58.0.3",
+                    NETWORK.members("a", "b", "c"),
                     "TEPUI_GROUPS",
                     "1",
                     "TEPUI_DATA_DIR",
@@ -81,7 +83,7 @@ class OperatorLostTest {
                     "TEPUI_ACCESS_FILE",
                     settings.toString(),
                     "TEPUI_PROVISIONING_URL",
-                    "http://127.58.0.9:" + operator.actualPort())));
+                    "http://" + NETWORK.address(9) + ":" + operator.actualPort())));
         }
         for (String address : ADDRESSES) {
             send(HttpRequest.newBuilder(URI.create("http://" + address + ":8020/v1/form"))

@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** Runs the nodes of one pool as processes, in the pool's own loopback subnet. Nodes are ordered by cell. */
@@ -23,13 +23,9 @@ final class PoolOfProcesses implements AutoCloseable {
     /** The initial group count of a single-cell pool. */
     static final int GROUPS = 3;
 
-    private static final AtomicInteger POOLS = new AtomicInteger();
-
     final List<NodeProcess> nodes = new ArrayList<>();
 
-    /** Pools of independent test classes run at the same time as others. */
-    private final String network = "127.52." + POOLS.getAndIncrement() % 256 + ".";
-
+    private final LoopbackNetwork network = new LoopbackNetwork();
     private final Path root;
     private final List<String> zones;
     private final Map<String, String> environment = new HashMap<>();
@@ -57,7 +53,7 @@ final class PoolOfProcesses implements AutoCloseable {
         List<String> members = new ArrayList<>();
         for (int zone = 0; zone < zones.size(); zone++) {
             for (int cell = 0; cell < cells; cell++) {
-                members.add(zones.get(zone) + "/" + network + (1 + cell * zones.size() + zone));
+                members.add(zones.get(zone) + "/" + network.address(1 + cell * zones.size() + zone));
             }
         }
         return String.join(",", members);
@@ -67,7 +63,7 @@ final class PoolOfProcesses implements AutoCloseable {
     void startCell() {
         int cell = nodes.size() / zones.size();
         for (String zone : zones) {
-            NodeProcess node = new NodeProcess(root, zone + "-" + cell, network + (nodes.size() + 1))
+            NodeProcess node = new NodeProcess(root, zone + "-" + cell, network.address(nodes.size() + 1))
                     .with("TEPUI_ZONE", zone)
                     .with("TEPUI_MEMBERS", members(cell + 1))
                     .with("TEPUI_FORM", "operator")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.LoopbackNetwork;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
@@ -25,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @Timeout(300)
 class ReusedAddressTest {
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final String TABLE = "orders";
-    private static final String MEMBERS = "a/127.60.0.1,b/127.60.0.2";
+    private static final String MEMBERS = NETWORK.members("a", "b");
 
     /** Several keys for each replication group. */
     private static final List<String> KEYS =
@@ -41,11 +43,11 @@ class ReusedAddressTest {
 
     @BeforeEach
     void startNodes() {
-        member = new NodeProcess(root, "a-0", "127.60.0.1").with("TEPUI_MEMBERS", MEMBERS);
-        left = new NodeProcess(root, "b-0", "127.60.0.2")
+        member = new NodeProcess(root, "a-0", NETWORK.address(1)).with("TEPUI_MEMBERS", MEMBERS);
+        left = new NodeProcess(root, "b-0", NETWORK.address(2))
                 .with("TEPUI_MEMBERS", MEMBERS)
                 .with("TEPUI_ZONE", "b");
-        unknownPeer = new NodeProcess(root, "stranger", "127.60.0.2").with("TEPUI_ZONE", "b");
+        unknownPeer = new NodeProcess(root, "stranger", NETWORK.address(2)).with("TEPUI_ZONE", "b");
     }
 
     @AfterEach
@@ -89,7 +91,7 @@ class ReusedAddressTest {
         // The message depends on whether the other pool was bootstrapped before the nodes connected.
         assertThat(member.log())
                 .containsAnyOf(
-                        "sending it no messages member=127.60.0.2:8010",
+                        "sending it no messages member=" + left.address + ":8010",
                         "the recipient belongs to another pool named 'default'");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.api.access.sts.TestIssuer;
 import dev.tepui.storage.model.identity.AccessSettings.Issuer;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @Timeout(120)
 class SecretsInLogsTest {
-    private static final String ADDRESS = "127.54.0.1";
+    private static final String ADDRESS = new LoopbackNetwork().address(1);
     private static final String HOST = ADDRESS + ":8000";
     private static final String SESSION_KEY =
             Base64.getEncoder().encodeToString("0123456789abcdef0123456789ABCDEF".getBytes(StandardCharsets.UTF_8));

@@ -3,6 +3,7 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.SystemTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTest
 @Timeout(200)
 class VectorMemoryProcessTest {
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Keys are on the heap, where each byte counts three times, so a few short vectors fill the memory. */
@@ -121,7 +123,7 @@ class VectorMemoryProcessTest {
 
     @Test
     void shouldRejectVectorsWhenMemoryIsFullAndResumeAfterDeletions() throws Exception {
-        node = new NodeProcess(root, "a-0", "127.62.0.1")
+        node = new NodeProcess(root, "a-0", NETWORK.address(1))
                 .with("TEPUI_MEMORY_BYTES", String.valueOf(512 << 20))
                 .with("TEPUI_VECTOR_MEMORY_PERCENT", "1");
         start();

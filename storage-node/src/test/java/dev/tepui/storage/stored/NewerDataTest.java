@@ -31,10 +31,12 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that data and messages from a later version are rejected with a specific error and have no effect. */
 @Independent
+@ExtendWith(StoredAddressLock.class)
 @Timeout(120)
 class NewerDataTest {
     private static final int KIND_AT = 1 + 2 * Long.BYTES + 1 + Long.BYTES;

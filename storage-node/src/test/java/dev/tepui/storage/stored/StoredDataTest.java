@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the data of the version being built; the data of a released version never changes.
  */
 @Independent
+@ExtendWith(StoredAddressLock.class)
 @Timeout(120)
 class StoredDataTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);

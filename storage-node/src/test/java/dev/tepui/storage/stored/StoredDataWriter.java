@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
  * </ol>
  */
 final class StoredDataWriter {
-    private static final String ADDRESS = "127.55.0.1";
+    static final String ADDRESS = "127.55.0.1";
     private static final String RECEIVER = "127.55.0.2:8099";
     private static final int GROUPS = 3;
     private static final Duration PATIENCE = Duration.ofSeconds(60);

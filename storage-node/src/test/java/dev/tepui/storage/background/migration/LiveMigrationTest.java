@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.Slow;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @Timeout(240)
 class LiveMigrationTest {
+    private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final String IMAGES = "NEW_IMAGE";
 
     @TempDir
@@ -39,8 +41,8 @@ class LiveMigrationTest {
 
     @BeforeAll
     static void start() throws IOException {
-        source = new MigrationNode("127.59.44.1", directory.resolve("source"));
-        target = new MigrationNode("127.59.44.2", directory.resolve("target"));
+        source = new MigrationNode(NETWORK.address(1), directory.resolve("source"));
+        target = new MigrationNode(NETWORK.address(2), directory.resolve("target"));
         patiently().until(() -> source.hasNewestVersion() && target.hasNewestVersion());
     }
 

@@ -160,8 +160,7 @@ public final class RaftGroupsBenchmark {
     private static List<String> addresses() throws IOException {
         List<String> result = new ArrayList<>();
         for (int i = 1; i <= MEMBERS; i++) {
-            // Another run can find the same ports unused before these members listen, so the addresses differ too.
-            result.add("127.20." + ProcessHandle.current().pid() % 256 + "." + i + ":" + Ports.allocate());
+            result.add("127.0.20." + i + ":" + Ports.allocate());
         }
         return result;
     }
@@ -179,6 +178,7 @@ public final class RaftGroupsBenchmark {
                     "-XX:+UseSerialGC",
                     "-Dlog=WARN",
                     "--enable-native-access=ALL-UNNAMED",
+                    "-Dsun.misc.unsafe.memory.access=allow",
                     "-cp",
                     System.getProperty("java.class.path"),
                     RaftGroupsBenchmark.class.getName(),
