@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that the operator and the storage node run with only the contents of their images. */
 @Tag("system")
 class RunningImagesTest {
-    /** An otherwise unused loopback address, so that the pods' ports are free. */
     private static final long PID = ProcessHandle.current().pid();
 
     /** The images listen on the standard ports, so builds that share a machine need different addresses. */
