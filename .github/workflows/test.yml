@@ -19,7 +19,7 @@ jobs:
     container:
       image: buildpack-deps:bookworm
       options: --init
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
