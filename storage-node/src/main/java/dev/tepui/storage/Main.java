@@ -4,6 +4,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.ExitCode;
 import dev.tepui.storage.node.Node;
+import dev.tepui.storage.node.NodeOpener;
 import dev.tepui.storage.node.training.RequestWarmUp;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,7 +34,7 @@ public final class Main {
                     configuration.node(),
                     configuration.pool(),
                     Node.version());
-            Node node = new Node(configuration, RequestWarmUp.of(configuration));
+            Node node = NodeOpener.open(configuration, RequestWarmUp.of(configuration));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "stop"));
             // The shutdown needs the thread that has requested it.
             node.restartRequired().thenAccept(reason -> new Thread(() -> abort(reason), "abort").start());

@@ -176,7 +176,12 @@ public final class BackgroundWork implements AutoCloseable {
         add(new GroupRebalancer(
                 new GroupRebalancer.Parts(groups, pool.placements(), pool.loads()::loads, pool::leads, runner)));
         add(new GroupMover(new GroupMover.Parts(
-                groups, pool.tables(), pool.consensus()::replicas, pool.self().address(), runner)));
+                groups,
+                pool.tables(),
+                pool.consensus()::replicas,
+                pool.self().address(),
+                runner,
+                pool.repairs()::verifyLastCopy)));
         splitting = add(new SplitCoordinator(new SplitCoordinator.Parts(
                 groups, pool.placements(), pool.loads()::loads, pool.consensus()::replica, runner)));
         add(new RecoveryRepair(pool, runner));

@@ -2,17 +2,18 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.raft.LogSalvage;
 import dev.tepui.storage.group.consensus.raft.PoolIdentity;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.group.consensus.raft.RaftSettings;
+import dev.tepui.storage.group.consensus.raft.SnapshotLimits;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.scrub.SmallFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
 import dev.tepui.storage.group.store.Compactions;
-import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.rocksdb.RocksLibrary;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
@@ -36,6 +37,7 @@ import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.task.ThreadCounts;
 import java.io.File;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.rocksdb.Statistics;
 import org.slf4j.Logger;
@@ -107,12 +109,21 @@ final class DataFiles implements Engines {
 
     private void salvageLogIfDamaged(RaftSettings settings) {
         Incidents incidents = directory.incidents();
-        Predicate<Incident> inLog =
-                incident -> incident.isPresent() && incident.damage().extent() == Damage.Extent.LOG;
-        LogSalvage salvage = new LogSalvage(settings, group -> AppliedPosition.of(store, group));
-        if (incidents.all().stream().anyMatch(inLog)
-                && salvage.tryReplace(new Quarantine(incidents).newFolder(), incidents.hasOtherCopies())) {
-            incidents.advance(inLog, Incident.Stage.SET_ASIDE);
+        Quarantine quarantine = new Quarantine(incidents);
+        IntFunction<StateMachine.Position> applied = group -> AppliedPosition.of(store, group);
+        Predicate<Incident> inLog = incident -> incident.stage() == Incident.Stage.CONFIRMED && incident.isInLog();
+        LogSalvage salvage = new LogSalvage(settings, applied);
+        if (incidents.all().stream().anyMatch(inLog)) {
+            if (salvage.tryReplace(
+                    () -> quarantine.folderForLog(salvage.hasReadErrors()), incidents.hasOtherCopies())) {
+                incidents.advance(inLog, Incident.Stage.SET_ASIDE);
+            }
+        } else if (quarantine.unreadableLog().isPresent()) {
+            directory.recordRestoredLogs(
+                    salvage.restoreFrom(quarantine.unreadableLog().get(), quarantine::newFolder));
+            if (!salvage.hasReadErrors()) {
+                quarantine.retireLog();
+            }
         }
     }
 
@@ -187,11 +198,12 @@ final class DataFiles implements Engines {
     public void start(PoolMember pool, Scheduler scheduler) {
         BackgroundBudget budget = pool.router().admission().budget();
         store.paceExports(() -> budget.pacer(Work.SNAPSHOT));
-        consensus.paceSnapshots(() -> budget.pacer(Work.SNAPSHOT));
-        scheduler.register(consensus.purgeMonitor());
+        consensus.limitSnapshots(new SnapshotLimits(() -> budget.pacer(Work.SNAPSHOT), volume().copySpace()));
+        scheduler.register(consensus.purge().monitor());
         scheduler.register(
                 closing.add(consensus.monitorDisk(store.databaseDirectory())).task());
-        consensus.purgeEarlyWhile(() -> pool.resourcePressure().disk().low());
+        consensus.purge().pauseWhile(new Quarantine(directory.incidents())::hasUnreadableStore);
+        consensus.purge().purgeEarlyWhile(() -> pool.resourcePressure().disk().low());
         tls.watch(scheduler, consensus::renewConnections);
         NativeHeapTrimmer.task(memory.totalBytes(), scheduler).ifPresent(trimming -> {
             closing.add(trimming::close);

@@ -102,7 +102,7 @@ public final class Node implements AutoCloseable {
     private final BackgroundWork work;
     private final LoadMeter load;
     private final AccessControl access;
-    private final Incidents incidents;
+
     private final IntegrityAdmin integrity;
     private volatile Listeners ports;
     private volatile List<String> failures = List.of();
@@ -114,18 +114,11 @@ public final class Node implements AutoCloseable {
                 .orElse("development");
     }
 
-    /** Opens everything that is needed before the first port listens; {@link #start} does the rest. */
-    public Node(Configuration configuration) {
-        this(configuration, NodeExtension.NONE);
-    }
-
-    /** Opens a node with additional behaviour. */
-    public Node(Configuration configuration, NodeExtension extension) {
-        this(configuration, extension, new ProcessAdapters(configuration, extension));
-    }
-
-    /** Opens a node that uses these adapters, and closes them with it. */
-    public Node(Configuration configuration, NodeExtension extension, Adapters adapters) {
+    /**
+     * Opens everything that is needed before the first port listens; {@link #start} does the rest. The node closes the
+     * adapters. {@link NodeOpener} calls this.
+     */
+    Node(Configuration configuration, NodeExtension extension, Adapters adapters, Incidents incidents) {
         this.configuration = configuration;
         this.extension = extension;
         machine = closing.add(adapters).machine();
@@ -133,10 +126,7 @@ public final class Node implements AutoCloseable {
         counters = new TableScopedMetrics(metrics, machine::epochMillis);
         service = new ServiceReadiness(scheduler::nowMillis);
         refreshing = PeriodicTask.of("status-refresh", REFRESH_MILLIS, scheduler, this::refresh);
-        incidents = new Incidents(
-                configuration.dataDirectory(),
-                machine::epochMillis,
-                configuration.placement(1).isReplicated());
+
         // Loading the API model takes as long as opening the data, so both run in parallel.
         CompletableFuture<ApiModel> model = CompletableFuture.supplyAsync(
                 Api::loadModel, task -> machine.newThread("api-model", task).start());
@@ -176,7 +166,6 @@ public final class Node implements AutoCloseable {
             registerMetrics();
             ports = closing.add(network.listen(endpoints(token, model.join(), provisioning, sinks)));
         } catch (RuntimeException failure) {
-            incidents.reportFailedStart(failure);
             closing.closeAll();
             throw failure;
         }
@@ -200,9 +189,10 @@ public final class Node implements AutoCloseable {
     private IntegrityAdmin integrity(NodeDirectory directory) {
         long interval = configuration.verificationMillis();
         BackgroundBudget budget = pool.router().admission().budget();
-        Scrubber scrubber = new Scrubber(engines.verifiableFiles(), directory.scrub(), interval, scheduler, budget);
+        Scrubber scrubber = new Scrubber(
+                engines.verifiableFiles(), directory.incidents(), directory.scrub(), interval, scheduler, budget);
         closing.add(scrubber::close);
-        return new IntegrityAdmin(incidents, pool.repairs(), scrubber, work.comparisons(), interval);
+        return new IntegrityAdmin(directory.incidents(), pool.repairs(), scrubber, work.comparisons(), interval);
     }
 
     private BackgroundWork.Parts workParts(
@@ -400,11 +390,7 @@ public final class Node implements AutoCloseable {
                     if (failure == null) {
                         serving.complete(null);
                     } else {
-                        try {
-                            incidents.reportFailedStart(failure);
-                        } finally {
-                            serving.completeExceptionally(failure);
-                        }
+                        serving.completeExceptionally(failure);
                     }
                 });
     }

@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool;
 
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.pool.membership.CatchUpTracker;
 import dev.tepui.storage.pool.membership.ForcedRecovery;
 import dev.tepui.storage.pool.membership.Membership;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 
 /** Assembles the components that keep this member's replicas running, and derives its readiness from them. */
 final class ReplicaSupervision implements AutoCloseable {
@@ -49,9 +51,10 @@ final class ReplicaSupervision implements AutoCloseable {
                 parts.scheduler(),
                 blocking,
                 parts.ready());
-        copy = new StateCopy(members, stopped);
+        CopySpace space = parts.volume().copySpace();
+        copy = new StateCopy(members, stopped, space);
         repairs = new ReplicaRepairs(new ReplicaRepairs.Parts(
-                members, parts.store(), locals, copy, router.admission().budget(), this::isWhole));
+                members, parts.store(), space, locals, copy, router.admission().budget(), this::isWhole));
         membership = new Membership(members, repairs);
         recovery = new ForcedRecovery(members, locals);
         poisonEntries = new PoisonEntries(members, stopped, copy, locals::catalogue);
@@ -98,6 +101,7 @@ final class ReplicaSupervision implements AutoCloseable {
         List<Integer> expected = new ArrayList<>(membership.localGroups());
         expected.removeAll(poisoned);
         Readiness readiness = Readiness.of(membership.phase(), expected, replicas, catchUp::wasCaughtUp)
+                .withoutProgress(withoutProgress(expected), members.consensus().diskHealth())
                 .withStopped(poisoned)
                 .withDamage(repairs.isPending())
                 .withDisk(members.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
@@ -108,14 +112,27 @@ final class ReplicaSupervision implements AutoCloseable {
         return expected.stream().allMatch(locals::serves) ? readiness.servingReads() : readiness;
     }
 
+    private List<Integer> withoutProgress(List<Integer> groups) {
+        return groups.stream()
+                .flatMap(group -> members.consensus().replica(group).stream())
+                .filter(replica -> replica.progress() != Replica.Progress.NORMAL)
+                .map(Replica::group)
+                .toList();
+    }
+
     List<String> failures() {
         if (recovery.isFenced()) {
             return List.of("a forced recovery has fenced this member; it deletes its data at the next start");
         }
-        return replicas().stream()
-                .filter(replica -> Readiness.isFailed(replica) && !repairs.replaces(replica.group()))
-                .map(replica -> Replica.nameOf(replica.group()) + " has failed; see the member's log")
-                .toList();
+        Stream<String> failed = replicas().stream()
+                .filter(replica -> Readiness.isFailed(replica) && !repairs.handlesFailureOf(replica.group()))
+                .map(replica -> Replica.nameOf(replica.group()) + " has failed; see the member's log");
+        // A restart cannot help a disk, and all members may share its fault.
+        Stream<String> hung = members.consensus().replicas().stream()
+                .filter(replica -> replica.progress() == Replica.Progress.HUNG)
+                .filter(replica -> members.consensus().diskHealth().isHealthy())
+                .map(replica -> Replica.nameOf(replica.group()) + " has applied nothing for two minutes");
+        return Stream.concat(failed, hung).toList();
     }
 
     List<Replica.Status> replicas() {

@@ -26,7 +26,7 @@ public final class NodeInProcess implements AutoCloseable {
     public static NodeInProcess start(Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         all.putIfAbsent("TEPUI_GROUPS", "3");
-        Node node = new Node(keepingStreams(Configuration.from(all)));
+        Node node = NodeOpener.open(keepingStreams(Configuration.from(all)), NodeExtension.NONE);
         node.start();
         return new NodeInProcess(node);
     }

@@ -143,8 +143,13 @@ final class PoolInProcess implements AutoCloseable {
                     () -> pool != null && pool.readiness().ready()));
             splitting = new SplitCoordinator(new SplitCoordinator.Parts(
                     pool.groups(), placements, pool.loads()::loads, consensus::replica, time));
-            moves = new GroupMover(
-                    new GroupMover.Parts(pool.groups(), pool.tables(), consensus::replicas, self.address(), time));
+            moves = new GroupMover(new GroupMover.Parts(
+                    pool.groups(),
+                    pool.tables(),
+                    consensus::replicas,
+                    self.address(),
+                    time,
+                    pool.repairs()::verifyLastCopy));
             runner = new BackgroundRunner(time);
             comparisons =
                     new ReplicaComparisons(pool, runner, Duration.ofDays(7).toMillis());

@@ -50,7 +50,7 @@ final class ComparisonResponder implements Messenger.Handler {
                 .flatMap(ComparedReplica::snapshot)
                 .orElse(null);
         // A replica that awaits its repair has no say, and must not be blamed again after it.
-        if (snapshot == null || snapshot.index() != message.index() || repairs.replaces(message.group())) {
+        if (snapshot == null || snapshot.index() != message.index() || repairs.mayReplace(message.group())) {
             return CompletableFuture.completedFuture(EMPTY);
         }
         if (message instanceof ComparisonMessage.Digest digest) {

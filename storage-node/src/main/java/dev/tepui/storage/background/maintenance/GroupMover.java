@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,9 +36,15 @@ public final class GroupMover implements Worker {
      *
      * @param replicas this node's replicas
      * @param self this node's address
+     * @param verifyLastCopy completes with whether a member has read its whole replica of a group without an error
      */
     public record Parts(
-            Groups groups, Tables tables, Supplier<List<Replica>> replicas, String self, Scheduler scheduler) {}
+            Groups groups,
+            Tables tables,
+            Supplier<List<Replica>> replicas,
+            String self,
+            Scheduler scheduler,
+            BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy) {}
 
     private final Parts parts;
     private final PeriodicTask task;
@@ -111,13 +118,11 @@ public final class GroupMover implements Worker {
                 return false;
             });
         }
-        MemberChange change = MemberChange.next(
-                placement, leader.group(), leader.status().peers(), leader.reachableVoters(), parts.self());
+        MemberChange change = nextChange(placement, leader);
         CompletionStage<Boolean> done = switch (change) {
             case MemberChange.Add add ->
                 leader.addMember(add.member().address()).thenApply(added -> true);
-            case MemberChange.Remove remove ->
-                leader.removeMember(remove.address()).thenApply(removed -> true);
+            case MemberChange.Remove remove -> remove(placement, leader, remove.address());
             case MemberChange.TransferLeadership transferLeadership ->
                 transferLeadership(leader, transferLeadership.to()).thenApply(transferred -> false);
             case MemberChange.Done nothing -> recordArrival(placement, leader);
@@ -129,6 +134,33 @@ public final class GroupMover implements Worker {
                     LOG.info("completed a step of a group move group={} step={}", leader.group(), change);
                     return goOn;
                 });
+    }
+
+    /** A group that shrinks to one voter can never be repaired afterwards, so that voter's replica is read first. */
+    private CompletionStage<Boolean> remove(Placement placement, Replica leader, String address) {
+        List<Member> wanted = placement.voters(leader.group());
+        if (wanted.size() > 1 || leader.status().peers().size() > 3) {
+            return leader.removeMember(address).thenApply(removed -> true);
+        }
+        Member last = wanted.getFirst();
+        return parts.verifyLastCopy()
+                .apply(leader.group(), last)
+                .thenCompose(isIntact -> parts.tables().latest().thenCompose(latest -> {
+                    if (!isIntact) {
+                        throw new OperationalException("the replica of " + Replica.nameOf(leader.group()) + " on "
+                                + last.host() + " must be repaired before the others are removed");
+                    }
+                    // The verification may have taken long.
+                    MemberChange now = nextChange(latest.placement(), leader);
+                    return now.equals(new MemberChange.Remove(address))
+                            ? leader.removeMember(address).thenApply(removed -> true)
+                            : CompletableFuture.completedFuture(false);
+                }));
+    }
+
+    private MemberChange nextChange(Placement placement, Replica leader) {
+        return MemberChange.next(
+                placement, leader.group(), leader.status().peers(), leader.reachableVoters(), parts.self());
     }
 
     /** Tries each candidate in turn, because the preferred one may be down and the others must not wait for it. */

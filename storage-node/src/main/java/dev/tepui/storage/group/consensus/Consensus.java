@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.consensus;
 
+import dev.tepui.storage.group.store.Damage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +69,11 @@ public interface Consensus extends AutoCloseable {
      * @param joined the groups that had a log on this node
      */
     Set<Integer> lost(Set<Integer> joined);
+
+    /** Reads a damaged log again. Returns the damage as it is now; empty if the log reads correctly. Blocks. */
+    default Optional<Damage> recheck(Damage damage) {
+        return Optional.of(damage);
+    }
 
     /** The local replica of a group, empty when this node has none. */
     Optional<Replica> replica(int group);

@@ -48,8 +48,8 @@ public abstract class ForwardingStateMachine implements StateMachine {
     }
 
     @Override
-    public Position exportTo(Path directory) {
-        return state.exportTo(directory);
+    public StateExport export() {
+        return state.export();
     }
 
     @Override

@@ -78,10 +78,37 @@ public interface Replica {
     boolean isLeader();
 
     /**
-     * Returns whether this replica leaves its group to the other voters, because its disk is stalled or slow. It does
-     * not lead meanwhile, and should serve no reads.
+     * Returns whether this replica leaves its group to the other voters, because it is stuck or its disk is stalled or
+     * slow. It does not lead meanwhile, and should serve no reads.
      */
     default boolean isWithdrawn() {
+        return false;
+    }
+
+    /** Whether a replica keeps up with its work. */
+    enum Progress {
+        NORMAL,
+
+        /** For ten seconds, it has waited for a Raft snapshot or for entries that its leader has committed. */
+        BEHIND,
+
+        /** For ten seconds, it has applied none of the entries that it has. */
+        STUCK,
+
+        /** It has been stuck for two minutes. */
+        HUNG;
+
+        public boolean isStuck() {
+            return this == STUCK || this == HUNG;
+        }
+    }
+
+    default Progress progress() {
+        return Progress.NORMAL;
+    }
+
+    /** Whether a Raft snapshot for this replica fits on the volume only in place of its present state. */
+    default boolean needsSpaceOfItsState() {
         return false;
     }
 

@@ -7,9 +7,15 @@ import java.util.function.ObjIntConsumer;
 /**
  * The replicated state machine of a group. The consensus engine calls it on every replica with the same commands in the
  * same order. One thread at a time per group for {@link #apply} and {@link #importFrom}; {@link #flush} and
- * {@link #exportTo} may run on another thread while commands are applied.
+ * {@link #export} may run on another thread while commands are applied.
  */
 public interface StateMachine {
+    /**
+     * The reply for an entry that the only copy of a group has not applied; compared by identity. The engine replaces
+     * the entry with an empty one, durably and before it applies the next, so that a replay gives the same state.
+     */
+    byte[] SKIPPED = new byte[0];
+
     /** A committed log entry. {@code command} must not be changed. */
     record Entry(long index, long term, byte[] command) {}
 
@@ -81,15 +87,12 @@ public interface StateMachine {
     /** Makes everything up to the returned position durable, so that the log before it may be purged. */
     Position flush();
 
-    /**
-     * Writes the whole state of this group into files in the empty directory; returns the position that they hold. Used
-     * to bring up a replica that is new or too far behind.
-     */
-    Position exportTo(Path directory);
+    /** Begins an export of this group's whole state, for a replica that is new or too far behind. Blocks. */
+    StateExport export();
 
     /**
      * Replaces this group's whole state by exported files; durable on return. May be repeated after a crash with the
-     * same directory, which it leaves unchanged.
+     * same directory, unless the store has consumed it for lack of space.
      */
     Position importFrom(Path directory);
 

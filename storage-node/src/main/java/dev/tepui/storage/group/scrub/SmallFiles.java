@@ -1,7 +1,6 @@
 package dev.tepui.storage.group.scrub;
 
 import dev.tepui.storage.group.store.Damage;
-import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
@@ -18,25 +17,28 @@ public final class SmallFiles {
 
     private SmallFiles() {}
 
-    /** Rewrites and reports a file that differs from {@code content}. Nothing else may write it meanwhile. */
+    /**
+     * Rewrites a file that is unreadable or differs from {@code content}, and reports it. Nothing else may write it
+     * meanwhile.
+     */
     public static void verify(Path file, byte[] content, DamageReports reports) {
-        String problem;
+        String problem = "the content has changed";
+        Damage.Cause cause = Damage.Cause.CORRUPTION;
         try {
-            problem = Arrays.equals(Files.readAllBytes(file), content) ? null : "the content has changed";
-        } catch (IOException unreadable) {
-            if (!DamageException.indicatesDamage(unreadable)) {
-                throw new StoreException("cannot read " + file + ": " + FailureText.of(unreadable), unreadable);
+            if (Arrays.equals(Files.readAllBytes(file), content)) {
+                return;
             }
-            problem = FailureText.of(unreadable);
+        } catch (IOException e) {
+            problem = FailureText.of(e);
+            cause = Damage.Cause.of(e)
+                    .orElseThrow(() -> new StoreException("cannot read " + file + ": " + FailureText.of(e), e));
         }
-        if (problem != null) {
-            try {
-                DurableFiles.replace(file, content);
-            } catch (IOException e) {
-                throw new StoreException("cannot rewrite " + file + ": " + FailureText.of(e), e, true);
-            }
-            reports.report(new Damage(Damage.Extent.FILE, Damage.Finder.SCRUB, file), problem);
+        try {
+            DurableFiles.replace(file, content);
+        } catch (IOException e) {
+            throw new StoreException("cannot rewrite " + file + ": " + FailureText.of(e), e, true);
         }
+        reports.report(new Damage(Damage.Extent.FILE, Damage.Finder.SCRUB, file).withCause(cause), problem);
     }
 
     /** Returns the small files of a directory as one unit, which {@code check} verifies. */

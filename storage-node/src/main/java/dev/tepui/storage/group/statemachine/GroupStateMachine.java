@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.statemachine;
 
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
@@ -334,11 +335,8 @@ public final class GroupStateMachine implements StateMachine {
     }
 
     @Override
-    public Position exportTo(Path directory) {
-        if (!hasCompleteState()) {
-            throw new IllegalStateException("group " + shard.group() + " has no complete state to export");
-        }
-        return stored().exportTo(directory);
+    public StateExport export() {
+        return stored().export();
     }
 
     private StoredGroup stored() {

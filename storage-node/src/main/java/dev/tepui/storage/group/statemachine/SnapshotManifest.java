@@ -4,11 +4,9 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
-import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
-import dev.tepui.storage.task.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +15,7 @@ import java.util.List;
 /**
  * The manifest of an exported Raft snapshot directory: file {@code manifest}, version 01 · group 4 · index 8 · term 8 ·
  * files varint · names · CRC-32C 4 of all before. A group that has taken part in a split uses version 02, in which the
- * names are followed by the hashes that it owns. It is written last, so a directory without it is incomplete. On disk:
- * never change.
+ * names are followed by the hashes that it owns. On disk: never change.
  *
  * @param ownership null if the group has not taken part in a split
  */
@@ -28,7 +25,7 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
     private static final int VERSION = 1;
     private static final int WITH_HASHES = 2;
 
-    void write(Path directory) {
+    void writeTo(Path file) throws IOException {
         BinaryWriter out = new BinaryWriter(256)
                 .putByte(ownership == null ? VERSION : WITH_HASHES)
                 .putInt(group)
@@ -38,11 +35,7 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
         if (ownership != null) {
             out.putBytes(ownership.encode());
         }
-        try {
-            DurableFiles.writeContent(directory.resolve(FILE), out.putChecksum().toByteArray());
-        } catch (IOException e) {
-            throw new StoreException("cannot write the manifest of a snapshot in " + directory, e);
-        }
+        Files.write(file, out.putChecksum().toByteArray());
     }
 
     static SnapshotManifest read(Path directory) {

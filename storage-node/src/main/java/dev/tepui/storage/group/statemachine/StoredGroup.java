@@ -1,10 +1,12 @@
 package dev.tepui.storage.group.statemachine;
 
+import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine.Position;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
@@ -13,6 +15,7 @@ import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Pacer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Exports, replaces and deletes the whole state of one group in a store that it shares with other groups.
@@ -30,15 +33,28 @@ import java.util.List;
  * @param shard see {@link Shard#of}
  */
 public record StoredGroup(Store store, Shard shard) {
-    Position exportTo(Path directory) {
-        try (Store.Snapshot view = store.snapshot()) {
+    StateExport export() {
+        Store.Snapshot view = store.snapshot();
+        try {
             Position position = AppliedPosition.of(view, shard.group());
             HashOwnership ownership = HashOwnership.of(view, shard);
-            List<String> files = store.exportRanges(view, GroupRanges.of(ownership.shard(), view), directory);
+            Map<String, ExportedFile> files = store.exportRanges(view, completeRanges(view));
             boolean isFirst = ownership.equals(new HashOwnership(shard));
-            new SnapshotManifest(shard.group(), position, files, isFirst ? null : ownership).write(directory);
-            return position;
+            SnapshotManifest manifest = new SnapshotManifest(
+                    shard.group(), position, List.copyOf(files.keySet()), isFirst ? null : ownership);
+            files.put(SnapshotManifest.FILE, manifest::writeTo);
+            return new StateExport(position, files, view::close);
+        } catch (RuntimeException e) {
+            view.close();
+            throw e;
         }
+    }
+
+    private List<Store.Range> completeRanges(Store.Snapshot view) {
+        if (ImportMarker.of(view, shard) != null) {
+            throw new OperationalException("group " + shard.group() + " has no complete state");
+        }
+        return GroupRanges.of(HashOwnership.of(view, shard).shard(), view);
     }
 
     /** Checks that a snapshot may be imported, and returns the hashes whose items it replaces. */
@@ -88,11 +104,7 @@ public record StoredGroup(Store store, Shard shard) {
     /** Reads the whole state, which checks all checksums, and returns its log index. */
     public long readAll(Pacer pacer) {
         try (Store.Snapshot view = store.snapshot()) {
-            if (ImportMarker.of(view, shard) != null) {
-                throw new OperationalException("group " + shard.group() + " has no complete state");
-            }
-            for (Store.Range range :
-                    GroupRanges.of(HashOwnership.of(view, shard).shard(), view)) {
+            for (Store.Range range : completeRanges(view)) {
                 try (Cursor cursor = view.scanOnce(range.family(), range.from(), range.to())) {
                     while (cursor.next()) {
                         pacer.paceBytes(cursor.value().length);

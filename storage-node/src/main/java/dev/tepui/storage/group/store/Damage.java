@@ -1,8 +1,13 @@
 package dev.tepui.storage.group.store;
 
+import java.io.FileNotFoundException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Data on this member's volume that cannot be read or trusted.
@@ -10,8 +15,30 @@ import java.util.Locale;
  * @param file the damaged file; null for a replica that differs from the others
  * @param range the keys that a repair discards; null if they are unknown or not in the store
  * @param unreadable the part of that range that cannot be read
+ * @param cause what the latest read has shown; not stored
  */
-public record Damage(Extent extent, Finder finder, Path file, Store.Range range, Store.Range unreadable) {
+public record Damage(Extent extent, Finder finder, Path file, Store.Range range, Store.Range unreadable, Cause cause) {
+    /** What a failed read shows. */
+    public enum Cause {
+        /** The content is wrong or missing. */
+        CORRUPTION,
+        /** The volume has not returned the content, which may be intact. */
+        READ_ERROR;
+
+        /** The operating system's text for EIO. */
+        public static final String READ_ERROR_TEXT = "Input/output error";
+
+        /** Empty if the failure is not about the file, such as an interrupt or a lack of permissions or descriptors. */
+        public static Optional<Cause> of(Exception failure) {
+            if (String.valueOf(failure.getMessage()).contains(READ_ERROR_TEXT)) {
+                return Optional.of(READ_ERROR);
+            }
+            boolean isOfProcess = failure instanceof FileSystemException && !(failure instanceof NoSuchFileException)
+                    || failure instanceof FileNotFoundException
+                    || failure instanceof ClosedChannelException;
+            return isOfProcess ? Optional.empty() : Optional.of(CORRUPTION);
+        }
+    }
 
     /** What a repair has to replace. */
     public enum Extent {
@@ -50,8 +77,25 @@ public record Damage(Extent extent, Finder finder, Path file, Store.Range range,
         this(extent, finder, file, null, null);
     }
 
+    /** A corruption. */
+    public Damage(Extent extent, Finder finder, Path file, Store.Range range, Store.Range unreadable) {
+        this(extent, finder, file, range, unreadable, Cause.CORRUPTION);
+    }
+
     public Damage withExtent(Extent other) {
-        return new Damage(other, finder, file, range, unreadable);
+        return new Damage(other, finder, file, range, unreadable, cause);
+    }
+
+    public Damage withCause(Cause other) {
+        return new Damage(extent, finder, file, range, unreadable, other);
+    }
+
+    public Damage withUnreadable(Store.Range other) {
+        return new Damage(extent, finder, file, range, other, cause);
+    }
+
+    public boolean isReadError() {
+        return cause == Cause.READ_ERROR;
     }
 
     /** Whether both describe the same fault. */

@@ -12,8 +12,13 @@ public interface DamageReports {
     /** Reports damage, any number of times. The first report may block on the disk. */
     void report(Damage damage, String reason);
 
-    /** Returns the damage that is still on the volume, including what earlier processes have found. */
+    /** Returns the suspected and confirmed damage on the volume, including what earlier processes have found. */
     default List<Damage> present() {
         return List.of();
+    }
+
+    /** Whether a read has failed, and it is not known yet whether the error persists. */
+    default boolean hasSuspicions() {
+        return false;
     }
 }

@@ -2,6 +2,8 @@ package dev.tepui.storage.group.store;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * A node's local key-value store, shared by all its replicas.
@@ -41,10 +43,10 @@ public interface Store extends ReadView, AutoCloseable {
     record Range(Family family, byte[] from, byte[] to) {}
 
     /**
-     * Writes everything that {@code view} holds in {@code ranges} into files in the empty directory {@code directory},
-     * in a form that {@link #importFiles} reads. Returns the names of the files, possibly none.
+     * Returns files, by name, that hold everything that {@code view} holds in {@code ranges}, in a form that
+     * {@link #importFiles} reads. Each is about as large as a table file, and can be written while the view is open.
      */
-    List<String> exportRanges(Snapshot view, List<Range> ranges, Path directory);
+    SequencedMap<String, ExportedFile> exportRanges(Snapshot view, List<Range> ranges);
 
     /** Reads exported files completely, and throws a {@link DamageException} if one is damaged. */
     default void verifyFiles(Path directory, List<String> files) {}
@@ -59,6 +61,16 @@ public interface Store extends ReadView, AutoCloseable {
         return true;
     }
 
+    /**
+     * Reads a damaged file again. Returns the damage as it is now; empty if the file reads correctly or is obsolete.
+     */
+    default Optional<Damage> recheck(Damage damage) {
+        return Optional.of(damage);
+    }
+
+    /** Resumes the compactions that damage has stopped, as far as it is no longer {@link DamageReports#present}. */
+    default void resumeCompactions() {}
+
     /** Whether damage has left the store in a state that only a restart of the process ends. Does not block. */
     default boolean needsRestart() {
         return false;
@@ -66,8 +78,8 @@ public interface Store extends ReadView, AutoCloseable {
 
     /**
      * Adds the entries of exported files. The target ranges must be empty and must not be written to during the import.
-     * The source files are left in place. Each file is durable on return; a crash during the import may leave only some
-     * files imported.
+     * The directory is left in place if the volume has room for a second copy, and is consumed otherwise. Each file is
+     * durable on return; a crash during the import may leave only some files imported.
      */
     void importFiles(Path directory, List<String> files);
 

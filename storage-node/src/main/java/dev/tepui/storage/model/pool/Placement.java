@@ -118,9 +118,9 @@ public record Placement(
         return change != null && change.groupsLeft() > 0;
     }
 
-    /** Whether every group has several voters, before and after the change in progress. */
+    /** Whether groups have several replicas, or may have them during the change in progress. */
     public boolean isReplicated() {
-        return members.zones().size() > 1 && formerMembers().zones().size() > 1;
+        return allMembers().stream().filter(member -> member.cell() == 0).count() > 1;
     }
 
     /** Whether groups are moving to other cells or members. */

@@ -47,7 +47,7 @@ public record IntegrityAdmin(
                 comparisons.statuses().stream()
                         .map(IntegrityAdmin::describeComparison)
                         .toList(),
-                incidents.all().stream().map(this::describe).toList(),
+                incidents.reported().stream().map(this::describe).toList(),
                 incidents.isDiskFailing());
     }
 

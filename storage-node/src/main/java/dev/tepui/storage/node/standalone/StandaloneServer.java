@@ -4,6 +4,7 @@ import dev.tepui.storage.api.dax.DaxServer;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.Node;
+import dev.tepui.storage.node.NodeOpener;
 import dev.tepui.storage.pool.membership.DataDirectoryException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -61,7 +62,7 @@ public final class StandaloneServer implements AutoCloseable {
                     e);
         }
         extension = new StandaloneExtension(directory, tables, settings.throttling());
-        node = new Node(configuration(settings, directory.resolve("member"), buckets), extension);
+        node = NodeOpener.open(configuration(settings, directory.resolve("member"), buckets), extension);
     }
 
     private static Configuration configuration(Settings settings, Path member, Path buckets) {

@@ -2,6 +2,7 @@ package dev.tepui.storage.node.training;
 
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.Node;
+import dev.tepui.storage.node.NodeOpener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -93,7 +94,7 @@ public final class TrainingRun {
         Files.writeString(directory.resolve("access.json"), TrainingRequests.ACCESS_FILE);
         List<Node> nodes = ZONES.stream()
                 .map(zone -> Configuration.from(environment(zone)))
-                .map(configuration -> new Node(configuration, RequestWarmUp.of(configuration)))
+                .map(configuration -> NodeOpener.open(configuration, RequestWarmUp.of(configuration)))
                 .toList();
         nodes.forEach(Node::start);
         for (String zone : ZONES) {

@@ -9,6 +9,7 @@ import dev.tepui.storage.model.encoding.BinaryWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -49,13 +50,15 @@ public record Incident(
                 case COMPARISON -> 6;
             });
 
-    /** The stages of a repair. */
+    /** The stages of a repair. The design page of the verification has their diagram. */
     public enum Stage {
-        /** The damaged data is still in use. */
-        FOUND,
+        /** A read has failed with an error that may pass. This stage is never stored. */
+        SUSPECTED,
+        /** The data is corrupt or its read error persists. It is still in its place. */
+        CONFIRMED,
         /** Other members have verified copies, so the next start deletes the store. */
         REPLACEABLE,
-        /** The member cannot start with the files, so the next start sets them aside. */
+        /** This process cannot start with the files, so its next attempt sets them aside. */
         UNUSABLE,
         /** The files are kept until other members have verified their copies. */
         SET_ASIDE,
@@ -64,27 +67,85 @@ public record Incident(
         REPAIRED;
 
         static final CodeTable<Stage> CODES = CodeTable.of(Stage.class, stage -> switch (stage) {
-            case FOUND -> 0;
+            case CONFIRMED -> 0;
             case REPLACEABLE -> 1;
             case UNUSABLE -> 2;
             case SET_ASIDE -> 3;
             case REBUILDING -> 4;
             case REPAIRED -> 5;
+            case SUSPECTED -> 6;
         });
+
+        /** The legal transitions. Besides, an incident that {@link #isOpenToReview} can be withdrawn. */
+        public Set<Stage> successors() {
+            return switch (this) {
+                case SUSPECTED -> Set.of(CONFIRMED);
+                case CONFIRMED -> Set.of(REPLACEABLE, UNUSABLE, SET_ASIDE, REBUILDING);
+                case REPLACEABLE -> Set.of(SET_ASIDE, REBUILDING);
+                case UNUSABLE -> Set.of(CONFIRMED, SET_ASIDE);
+                case SET_ASIDE -> Set.of(CONFIRMED, REBUILDING);
+                case REBUILDING -> Set.of(REPAIRED);
+                case REPAIRED -> Set.of();
+            };
+        }
+
+        public boolean isOpenToReview() {
+            return this == SUSPECTED || this == CONFIRMED;
+        }
+    }
+
+    /** A read error is damage when it has lasted this long. Cloud volumes often fail for a few seconds. */
+    public static final long PERSISTENT_MILLIS = 20_000;
+
+    /** A file that has been rewritten or is being received again needs no further step. */
+    static Incident of(Damage damage, long nowMillis) {
+        Stage stage = damage.extent() == Damage.Extent.FILE
+                ? Stage.REBUILDING
+                : damage.isReadError() ? Stage.SUSPECTED : Stage.CONFIRMED;
+        return new Incident(damage, nowMillis, stage, nowMillis, List.of(), List.of(), List.of());
+    }
+
+    /**
+     * Returns the incident after its data has been read again; empty if it is withdrawn. One that has cost a write
+     * stays.
+     *
+     * @param found the damage that the read has met, if any
+     */
+    Optional<Incident> afterRecheck(Optional<Damage> found, long nowMillis) {
+        if (!stage.isOpenToReview() || found.isEmpty() && !incompleteTables.isEmpty()) {
+            return Optional.of(this);
+        }
+        // A clock that has been set back must not keep a suspicion open.
+        boolean persists = Math.abs(nowMillis - foundAtMillis) >= PERSISTENT_MILLIS;
+        return found.map(this::withDamage)
+                .map(now -> stage == Stage.SUSPECTED && (persists || !now.damage.isReadError())
+                        ? now.in(Stage.CONFIRMED, nowMillis)
+                        : now);
     }
 
     /** Whether the damaged data is still in its place. */
     public boolean isPresent() {
-        return stage == Stage.FOUND || stage == Stage.REPLACEABLE || stage == Stage.UNUSABLE;
+        return stage.isOpenToReview() || stage == Stage.REPLACEABLE || stage == Stage.UNUSABLE;
     }
 
+    public boolean isInLog() {
+        return damage.extent() == Damage.Extent.LOG;
+    }
+
+    /** Throws if the transition is not legal. */
     Incident in(Stage next, long nowMillis) {
+        if (!stage.successors().contains(next)) {
+            throw new IllegalStateException("a repair cannot go from " + stage + " to " + next + ": " + damage);
+        }
         return new Incident(damage, foundAtMillis, next, nowMillis, groups, tables, incompleteTables);
     }
 
     public Incident withExtent(Damage.Extent extent) {
-        return new Incident(
-                damage.withExtent(extent), foundAtMillis, stage, changedAtMillis, groups, tables, incompleteTables);
+        return withDamage(damage.withExtent(extent));
+    }
+
+    Incident withDamage(Damage other) {
+        return new Incident(other, foundAtMillis, stage, changedAtMillis, groups, tables, incompleteTables);
     }
 
     public Incident affecting(List<Integer> affectedGroups, List<String> affectedTables) {

@@ -2,15 +2,14 @@ package dev.tepui.storage.pool.damage;
 
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Damage.Extent;
-import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.pool.damage.Incident.Stage;
-import dev.tepui.storage.task.Stages;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -41,6 +40,7 @@ public final class Incidents implements DamageReports {
     private volatile BooleanSupplier hasOtherCopies;
     private volatile List<Incident> all = List.of();
     private volatile Runnable listener = () -> {};
+    private boolean isLoaded;
 
     /** @param hasOtherCopies whether the configuration has more than one zone */
     public Incidents(Path dataDirectory, LongSupplier epochMillis, boolean hasOtherCopies) {
@@ -55,9 +55,21 @@ public final class Incidents implements DamageReports {
         hasOtherCopies = hasSeveralZones;
     }
 
-    /** Reads the file. Call it once, when the directory is locked. */
-    public void load() {
-        all = file.read(in -> in.getList(each -> Incident.get(each, root))).orElse(List.of());
+    /**
+     * Reads the file when the directory is locked, unless an earlier attempt to start has done that. Returns whether it
+     * is the first attempt. Each process finds out for itself whether files are unusable.
+     */
+    synchronized boolean tryLoad() {
+        if (isLoaded) {
+            return false;
+        }
+        isLoaded = true;
+        all = file.read(in -> in.getList(each -> Incident.get(each, root))).orElse(List.of()).stream()
+                .map(incident -> incident.stage() == Stage.UNUSABLE
+                        ? incident.in(Stage.CONFIRMED, incident.changedAtMillis())
+                        : incident)
+                .toList();
+        return true;
     }
 
     public Path dataDirectory() {
@@ -87,6 +99,11 @@ public final class Incidents implements DamageReports {
     }
 
     @Override
+    public boolean hasSuspicions() {
+        return !in(Stage.SUSPECTED).isEmpty();
+    }
+
+    @Override
     public synchronized void report(Damage damage, String reason) {
         boolean isRewritten = damage.extent() == Extent.FILE;
         boolean isKnown = all.stream()
@@ -98,38 +115,72 @@ public final class Incidents implements DamageReports {
         if (isKnown || inStore > PRESENT_MAX) {
             return;
         }
+        if (damage.isReadError()) {
+            LOG.warn(
+                    "cannot read a file file={} foundBy={} reason={}",
+                    damage.file(),
+                    damage.finder().label(),
+                    reason);
+        } else {
+            logVerdict(damage, reason);
+        }
+        if (!isRewritten || !damage.isReadError()) {
+            Incident found = Incident.of(damage, epochMillis.getAsLong());
+            trySave(Stream.concat(
+                            all.stream(), Stream.of(inStore < PRESENT_MAX ? found : found.withExtent(Extent.STORE)))
+                    .toList());
+        }
+    }
+
+    private static void logVerdict(Damage damage, String reason) {
         LOG.error(
                 "found damaged data file={} foundBy={} reason={}",
                 damage.file(),
                 damage.finder().label(),
                 reason);
-        long now = epochMillis.getAsLong();
-        Incident found = new Incident(
-                damage, now, isRewritten ? Stage.REBUILDING : Stage.FOUND, now, List.of(), List.of(), List.of());
-        trySave(Stream.concat(all.stream(), Stream.of(inStore < PRESENT_MAX ? found : found.withExtent(Extent.STORE)))
-                .toList());
     }
 
-    /** Records why the member cannot start, if the cause is damage. Its next start then does without the files. */
-    public synchronized void reportFailedStart(Throwable failure) {
-        if (Stages.unwrap(failure) instanceof DamageException found
-                && (hasOtherCopies() || found.damage().extent() == Extent.LOG)) {
-            Damage damage = found.damage();
-            report(damage, found.getMessage());
-            if (damage.extent() != Extent.LOG) {
-                Extent extent = damage.isInStore() ? Extent.STORE : damage.extent();
-                long now = epochMillis.getAsLong();
-                change(
-                        known -> known.isPresent()
-                                && (known.damage().isSameAs(damage)
-                                        || known.damage().isInStore()),
-                        known -> known.withExtent(extent).in(Stage.UNUSABLE, now));
+    /** Records what a second read of damaged data has found. Returns whether the incident is withdrawn. */
+    public synchronized boolean tryWithdraw(Damage checked, Optional<Damage> found) {
+        List<Incident> after = new ArrayList<>();
+        for (Incident before : all) {
+            Optional<Incident> now = before.damage().isSameAs(checked)
+                    ? before.afterRecheck(found, epochMillis.getAsLong())
+                    : Optional.of(before);
+            now.ifPresent(after::add);
+            if (now.isEmpty()) {
+                LOG.info("a file reads correctly again file={}", checked.file());
+            } else if (now.get().stage() != before.stage()) {
+                logVerdict(checked, "the error persists");
             }
-            LOG.warn("the next start tries to replace the damaged files");
         }
+        boolean isWithdrawn = after.size() < all.size();
+        if (!after.equals(all)) {
+            trySave(after);
+        }
+        return isWithdrawn;
     }
 
-    /** Moves the selected incidents to a stage. Throws if that is not durable. */
+    /** Records damage that keeps the member from starting, and all that it suspects, as confirmed. */
+    synchronized void confirm(Damage damage, String reason) {
+        report(damage, reason);
+        advance(incident -> incident.stage() == Stage.SUSPECTED, Stage.CONFIRMED);
+    }
+
+    /** The same if the member cannot start with the files at all. Its next attempt then does without them. */
+    public synchronized void reportUnusable(Damage damage, String reason) {
+        confirm(damage, reason);
+        Predicate<Incident> affected = known -> known.stage() == Stage.CONFIRMED
+                && (known.damage().isSameAs(damage) || known.damage().isInStore());
+        // This failure decides whether the files may come back.
+        Extent extent = damage.isInStore() ? Extent.STORE : damage.extent();
+        change(
+                affected,
+                known -> known.withDamage(known.damage().withExtent(extent).withCause(damage.cause())));
+        advance(affected, Stage.UNUSABLE);
+    }
+
+    /** Moves the selected incidents to a stage. Throws if that is not legal or not durable. */
     public void advance(Predicate<Incident> selected, Stage stage) {
         long now = epochMillis.getAsLong();
         change(selected, incident -> incident.in(stage, now));
@@ -148,15 +199,25 @@ public final class Incidents implements DamageReports {
         }
     }
 
+    /** Does not touch the disk for a suspicion, because the disk is probably failing just then. */
     private boolean trySave(List<Incident> changed) {
         List<Incident> kept = new ArrayList<>(changed);
         changed.reversed().stream()
                 .filter(incident -> incident.stage() == Stage.REPAIRED)
                 .skip(REPAIRED_KEPT)
                 .forEach(kept::remove);
+        List<Incident> before = reported();
         all = List.copyOf(kept);
         listener.run();
-        return file.tryWrite(out -> out.putList(kept, incident -> incident.put(out, root)));
+        return reported().equals(before)
+                || file.tryWrite(out -> out.putList(reported(), incident -> incident.put(out, root)));
+    }
+
+    /** All incidents but the suspicions. */
+    public List<Incident> reported() {
+        return all.stream()
+                .filter(incident -> incident.stage() != Stage.SUSPECTED)
+                .toList();
     }
 
     long millisInStage(Incident incident) {
@@ -166,7 +227,7 @@ public final class Incidents implements DamageReports {
     /** Whether files have needed several separate repairs recently. */
     public boolean isDiskFailing() {
         long since = epochMillis.getAsLong() - FAILING_DISK_MILLIS;
-        long repairs = all.stream()
+        long repairs = reported().stream()
                 .filter(incident -> incident.damage().file() != null && incident.foundAtMillis() >= since)
                 .mapToLong(incident -> incident.stage() == Stage.REPAIRED ? incident.changedAtMillis() : 0)
                 .distinct()

@@ -84,6 +84,7 @@ public final class Membership {
     private final PoolBootstrap bootstrap;
     private final ReplicaLifecycle replicas;
     private final ReplicaReconciler reconciler;
+    private final StateSources sources;
     private final PeriodicTask reconciliation;
     private final CompletableFuture<Void> complete = new CompletableFuture<>();
 
@@ -94,6 +95,7 @@ public final class Membership {
 
     public Membership(Parts parts, StateSources sources) {
         this.parts = parts;
+        this.sources = sources;
         MembershipClient calls = new MembershipClient(parts);
         this.responses = new MembershipResponder(parts);
         this.bootstrap = new PoolBootstrap(parts, calls, this::onBlockingThread, () -> closed, this::startReplicas);
@@ -143,7 +145,6 @@ public final class Membership {
 
     private void startReplicas() {
         phase = Phase.STARTING;
-        replicas.recover();
         reconciliation.startAfter(reconcile() ? FOLLOW_MILLIS : RETRY_MILLIS);
     }
 
@@ -166,7 +167,16 @@ public final class Membership {
         if (closed) {
             return true;
         }
-        ReplicaReconciler.Outcome outcome = reconciler.reconcile(phase == Phase.MEMBER);
+        ReplicaReconciler.Outcome outcome;
+        try {
+            outcome = reconciler.reconcile(phase == Phase.MEMBER);
+        } catch (RuntimeException failure) {
+            if (!sources.tryHandle(failure)) {
+                throw failure;
+            }
+            LOG.warn("cannot start a replica until its data is readable reason={}", FailureText.of(failure));
+            return false;
+        }
         if (phase == Phase.STARTING && outcome.complete()) {
             becomeMember();
         }

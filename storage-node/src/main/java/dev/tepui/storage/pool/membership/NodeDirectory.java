@@ -2,7 +2,6 @@ package dev.tepui.storage.pool.membership;
 
 import dev.tepui.storage.group.scrub.SmallFiles;
 import dev.tepui.storage.group.store.Damage;
-import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incidents;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -73,7 +73,7 @@ public final class NodeDirectory implements AutoCloseable {
     public static NodeDirectory open(Path root, String pool, String node, Incidents incidents) {
         NodeDirectory directory = new NodeDirectory(root, lock(root), incidents);
         try {
-            incidents.load();
+
             directory.node = directory.readOrSetAside(pool, node);
             // Saved for a new node too, before anything else writes here, because data without this file is rejected.
             directory.save(directory.node);
@@ -101,8 +101,8 @@ public final class NodeDirectory implements AutoCloseable {
                                 + ". No other member has a copy, so restore the volume or the tables from a backup",
                         e);
             }
-            Damage damage = new Damage(Damage.Extent.DIRECTORY, Damage.Finder.STARTUP, reading);
-            incidents.reportFailedStart(new DamageException(damage, e.getMessage(), e));
+            incidents.reportUnusable(
+                    new Damage(Damage.Extent.DIRECTORY, Damage.Finder.STARTUP, reading), e.getMessage());
             readRecovery();
             return read(pool, name);
         }
@@ -133,17 +133,18 @@ public final class NodeDirectory implements AutoCloseable {
         Path file = root.resolve("recovery");
         List<Path> parts = List.of(store(), raft(), keys(), attempts(), poison(), hnsw(), root.resolve("node"));
         try {
-            new Quarantine(incidents)
-                    .clearDamagedParts(
-                            store(),
-                            keys(),
-                            Stream.concat(parts.stream(), Stream.of(file)).toList());
+            Quarantine quarantine = new Quarantine(incidents);
+            quarantine.prepare(
+                    store(),
+                    keys(),
+                    Stream.concat(parts.stream(), Stream.of(file)).toList());
             RecoveryRecord found =
-                    Files.exists(file) ? RecoveryRecord.decode(Files.readAllBytes(file)) : RecoveryRecord.NONE;
+                    Files.notExists(file) ? RecoveryRecord.NONE : RecoveryRecord.decode(Files.readAllBytes(file));
             if (!found.isFenced()) {
                 recovery = found;
                 return;
             }
+            quarantine.abandonUnreadable();
             for (Path part : parts) {
                 DirectoryTrees.delete(part);
             }
@@ -159,7 +160,7 @@ public final class NodeDirectory implements AutoCloseable {
     private NodeRecord read(String pool, String name) {
         Path file = root.resolve("node");
         try {
-            if (!Files.exists(file)) {
+            if (Files.notExists(file)) {
                 if (Files.exists(store()) || Files.exists(raft())) {
                     throw new DataDirectoryException(
                             Kind.DAMAGED,
@@ -176,7 +177,7 @@ public final class NodeDirectory implements AutoCloseable {
                                 + found.pool() + "', but this is member '" + name + "' of pool '" + pool + "'");
             }
             boolean holdsData = !found.joined().isEmpty() || !found.arriving().isEmpty();
-            if (holdsData && !(Files.exists(store()) && Files.exists(raft()))) {
+            if (holdsData && (Files.notExists(store()) || Files.notExists(raft()))) {
                 throw new DataDirectoryException(
                         Kind.DAMAGED, "a part of the data directory " + root + " is missing ('store' or 'raft')");
             }
@@ -279,6 +280,11 @@ public final class NodeDirectory implements AutoCloseable {
     synchronized void save(NodeRecord changed) {
         replace("node", changed.encode().getBytes(StandardCharsets.UTF_8));
         node = changed;
+    }
+
+    /** Records that the replicas of these groups have their Raft logs again. Call it before any replica starts. */
+    public void recordRestoredLogs(Set<Integer> groups) {
+        save(node().withJoined(groups));
     }
 
     RecoveryRecord recovery() {

@@ -9,13 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Skips the entries that meet damage while no other member has a replica of the group. Nothing can repair the data, and
- * stopping would end the service for all other items. No replica exists from which this one could diverge.
+ * Skips the entries that cannot read their data while no other member has a replica of the group, because stopping
+ * would end the service for all other items. No replica exists from which this one could diverge.
+ *
+ * <p>An entry of an earlier term may have been acknowledged, so it is skipped only if its data is corrupt. At a read
+ * error the replica stops, and the repair restarts it.
  */
 final class OnlyCopyStateMachine extends ForwardingStateMachine {
 
     private static final Logger LOG = LoggerFactory.getLogger(OnlyCopyStateMachine.class);
-    private static final byte[] NO_REPLY = {};
 
     private final int group;
     private final BooleanSupplier isOnlyCopy;
@@ -40,15 +42,19 @@ final class OnlyCopyStateMachine extends ForwardingStateMachine {
             if (entries.size() > 1) {
                 return apply(entries.subList(0, 1));
             }
+            Entry entry = entries.getFirst();
+            if (entry.term() != ledTerm) {
+                if (e.damage().isReadError()) {
+                    throw e;
+                }
+                repairs.reportLostWrite(e.damage(), entry.command());
+            }
             LOG.error(
                     "skipping a write that needs damaged data group={} index={} file={}",
                     group,
-                    entries.getFirst().index(),
+                    entry.index(),
                     e.damage().file());
-            if (entries.getFirst().term() != ledTerm) {
-                repairs.reportLostWrite(e.damage(), entries.getFirst().command());
-            }
-            return List.of(NO_REPLY);
+            return List.of(SKIPPED);
         }
     }
 

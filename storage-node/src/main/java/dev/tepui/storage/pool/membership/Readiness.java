@@ -90,6 +90,19 @@ public record Readiness(List<String> reasons, boolean lacksOnlyLeaders, boolean 
         return isWithdrawn ? not(reason) : stillInService(Stream.of(reason));
     }
 
+    /**
+     * Returns the result for a node whose replicas of these groups apply nothing although they should. A stalled disk
+     * explains that, and {@link #withDisk} decides about the Service then.
+     */
+    public Readiness withoutProgress(List<Integer> groups, DiskHealth disk) {
+        return groups.isEmpty() || disk.isStalled()
+                ? this
+                : new Readiness(Stream.concat(
+                                groups.stream().map(group -> Replica.nameOf(group) + " makes no progress"),
+                                reasons.stream())
+                        .toList());
+    }
+
     /** Returns the result for a node on which poison entries have stopped these groups. It serves the others. */
     public Readiness withStopped(Set<Integer> groups) {
         return groups.isEmpty()

@@ -145,7 +145,7 @@ final class ReplicaLifecycle {
         Optional<StateMachine> opened = parts.replicas().openToRun(group);
         try {
             if (opened.isPresent() && hasLostState(group, opened.get())) {
-                awaitState(group);
+                awaitState(group, opened.get().hasCompleteState());
                 return;
             }
             BooleanSupplier isOnlyCopy = () ->
@@ -164,13 +164,17 @@ final class ReplicaLifecycle {
                 && !calls.otherHolders(group).isEmpty();
     }
 
-    private void awaitState(int group) {
+    private void awaitState(int group, boolean isComplete) {
         LOG.warn("the store lacks the state of a replica; restoring it from the other members group={}", group);
         parts.replicas().close(group);
         if (isLearner(group)) {
             forget(group);
             startReplica(group, false);
         } else {
+            if (!isComplete) {
+                // The remains are of no use, and the new state may need their space.
+                parts.replicas().remove(group);
+            }
             stateless.add(group);
         }
     }

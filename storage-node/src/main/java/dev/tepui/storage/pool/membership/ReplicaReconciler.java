@@ -34,6 +34,7 @@ final class ReplicaReconciler {
     private final ReplicaRemover departure;
     private final VoterRepair repair;
     private final StateSources sources;
+    private boolean hasRecovered;
 
     ReplicaReconciler(
             Membership.Parts parts,
@@ -71,6 +72,10 @@ final class ReplicaReconciler {
      *     node throws it, because it cannot start
      */
     Outcome reconcile(boolean serving) {
+        if (!hasRecovered) {
+            replicas.recover();
+            hasRecovered = true;
+        }
         boolean succeeded = resumeReplicas(serving) & replicas.bootstraps().run();
         try {
             replicas.noteConfigurations();
@@ -102,16 +107,21 @@ final class ReplicaReconciler {
         }
         held.removeIf(group -> parts.consensus().replica(group).isPresent() || departure.isInFlight(group));
         boolean all = true;
+        RuntimeException preventsStart = null;
         for (int group : held) {
             try {
                 replicas.resume(group);
             } catch (RuntimeException failure) {
                 if (!serving && replicas.isHere(group)) {
-                    throw failure;
+                    preventsStart = preventsStart == null ? failure : preventsStart;
+                } else if (!sources.tryHandle(failure)) {
+                    LOG.error("cannot start a replica; retrying group={}", group, failure);
                 }
-                LOG.error("cannot start a replica; retrying group={}", group, failure);
                 all = false;
             }
+        }
+        if (preventsStart != null) {
+            throw preventsStart;
         }
         return all;
     }

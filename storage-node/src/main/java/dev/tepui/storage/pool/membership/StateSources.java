@@ -18,6 +18,9 @@ public interface StateSources {
      */
     CompletionStage<Void> copyState(int group, Consumer<Path> importer);
 
+    /** Reports why a replica cannot start. Returns whether the repair deals with it. May block on the disk. */
+    boolean tryHandle(RuntimeException failure);
+
     /** Reports that an only copy cannot replay a log entry, which may have been acknowledged. May block on the disk. */
     void reportLostWrite(Damage cause, byte[] request);
 }

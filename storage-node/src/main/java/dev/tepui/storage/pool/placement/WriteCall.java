@@ -127,7 +127,7 @@ final class WriteCall extends RoutedCall<Reply> {
 
     private void onReply(byte[] bytes) {
         if (bytes.length == 0) {
-            fail(true, "the write has met damaged data; see the status of the pool");
+            fail(true, "the write has met damaged or unreadable data; see the status of the pool");
             return;
         }
         Reply reply;

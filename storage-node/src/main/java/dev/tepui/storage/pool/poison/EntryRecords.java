@@ -32,7 +32,7 @@ final class EntryRecords {
     /** Reads the file, if there is one. */
     EntryRecords(Path file) {
         this.file = file;
-        if (Files.exists(file)) {
+        if (!Files.notExists(file)) {
             read().forEach(recorded -> records.put(recorded.entry().group(), recorded));
         }
     }

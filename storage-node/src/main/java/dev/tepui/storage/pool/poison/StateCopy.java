@@ -1,7 +1,9 @@
 package dev.tepui.storage.pool.poison;
 
 import dev.tepui.storage.group.consensus.Messenger;
+import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
@@ -10,6 +12,7 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.pool.membership.Membership;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.DurableFiles;
 import dev.tepui.storage.task.GrowingTimeout;
@@ -20,11 +23,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Copies a group's exported state from another member. Raft cannot send this snapshot, because the group may have no
@@ -34,17 +38,30 @@ public final class StateCopy implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 1 << 20;
 
+    private static final long ROOM_POLL_MILLIS = 500;
+
+    /** An export with the time of its last request. */
+    private record Session(StateExport export, long usedMillis) {}
+
     /** Any request may wait for another member's export. */
     private final GrowingTimeout timeout = new GrowingTimeout();
 
     private final StoppedReplicas replicas;
+    private final CopySpace space;
+    private final Scheduler scheduler;
+
+    /** The export in each directory. Accessed by the exporter. */
+    private final Map<Path, Session> sessions = new HashMap<>();
+
     private final Messenger messenger;
     private final MemberList.Member self;
     private final ExecutorService exporter;
     private final ExecutorService downloader;
 
-    public StateCopy(Membership.Parts parts, StoppedReplicas replicas) {
+    public StateCopy(Membership.Parts parts, StoppedReplicas replicas, CopySpace space) {
         this.replicas = replicas;
+        this.space = space;
+        scheduler = parts.scheduler();
         messenger = parts.consensus().messenger();
         self = parts.self();
         exporter = parts.scheduler().machine().newPool("state-export", 1, Integer.MAX_VALUE);
@@ -105,11 +122,28 @@ public final class StateCopy implements AutoCloseable {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             byte[] chunk;
             do {
+                awaitRoom();
                 byte[] response = send(
                         source, request(MessageKind.STATE_CHUNK).putString(name).putLong(out.position()));
                 chunk = BinaryReader.ofChecksummed(response).getBytes();
                 DurableFiles.write(out, chunk);
             } while (chunk.length == CHUNK_BYTES);
+        }
+    }
+
+    /** Compactions may be freeing the space of the previous state. */
+    private void awaitRoom() {
+        for (long waited = 0;
+                !space.allowsMore() && waited < StateExport.IDLE_MAX_MILLIS / 2;
+                waited += ROOM_POLL_MILLIS) {
+            scheduler.after(ROOM_POLL_MILLIS).join();
+        }
+        requireRoom();
+    }
+
+    private void requireRoom() {
+        if (!space.allowsMore()) {
+            throw new OperationalException("the volume has too little free space for the copy of a group; expand it");
         }
     }
 
@@ -135,9 +169,9 @@ public final class StateCopy implements AutoCloseable {
         MessageKind kind = MessageKind.of(message);
         try {
             if (kind == MessageKind.STATE_CHUNK) {
-                return chunk(child(directory, in.getString()), in.getLong());
+                return chunk(directory, in.getString(), in.getLong());
             }
-            DirectoryTrees.delete(directory);
+            release(directory);
             return kind == MessageKind.STATE_EXPORT ? export(in.getInt(), in.getLong(), directory) : new byte[0];
         } catch (IOException e) {
             throw failure(e);
@@ -147,22 +181,58 @@ public final class StateCopy implements AutoCloseable {
     private byte[] export(int group, long index, Path directory) throws IOException {
         StateMachine state = replicas.stateMachine(group).orElse(null);
         // After the flush, no crash can make this member agree to reject the entry.
-        if (state == null
-                || state.flush().index() < index
-                || state.exportTo(Files.createDirectories(directory)).index() < index) {
-            throw new OperationalException("the member has no state that includes entry " + index);
+        if (state != null && state.flush().index() >= index) {
+            StateExport export = state.export();
+            sessions.put(directory, new Session(export, scheduler.nowMillis()));
+            releaseWhenIdle(directory, export);
+            if (export.position().index() >= index) {
+                Files.createDirectories(directory);
+                return new BinaryWriter(256).putStrings(export.names()).toByteArray();
+            }
         }
-        try (Stream<Path> files = Files.list(directory)) {
-            return new BinaryWriter(256)
-                    .putStrings(files.map(file -> file.getFileName().toString()).toList())
-                    .toByteArray();
+        throw new OperationalException("the member has no state that includes entry " + index);
+    }
+
+    private void releaseWhenIdle(Path directory, StateExport export) {
+        scheduler
+                .after(StateExport.IDLE_MAX_MILLIS)
+                .thenRunAsync(
+                        () -> {
+                            Session session = sessions.get(directory);
+                            if (session == null || session.export() != export) {
+                                return;
+                            }
+                            if (scheduler.nowMillis() - session.usedMillis() < StateExport.IDLE_MAX_MILLIS) {
+                                releaseWhenIdle(directory, export);
+                            } else {
+                                release(directory);
+                            }
+                        },
+                        exporter);
+    }
+
+    private void release(Path directory) {
+        Session session = sessions.remove(directory);
+        if (session != null) {
+            session.export().close();
+        }
+        try {
+            DirectoryTrees.delete(directory);
+        } catch (IOException e) {
+            throw failure(e);
         }
     }
 
-    private static byte[] chunk(Path file, long offset) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+    private byte[] chunk(Path directory, String name, long offset) throws IOException {
+        Session session = sessions.get(directory);
+        if (session == null) {
+            throw new OperationalException("the export has ended");
+        }
+        requireRoom();
+        try (InputStream in = Files.newInputStream(session.export().stage(name, directory))) {
             in.skipNBytes(offset);
             byte[] chunk = in.readNBytes(CHUNK_BYTES);
+            sessions.put(directory, new Session(session.export(), scheduler.nowMillis()));
             return new BinaryWriter(chunk.length + 16)
                     .putBytes(chunk)
                     .putChecksum()

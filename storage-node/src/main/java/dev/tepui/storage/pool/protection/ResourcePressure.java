@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.protection;
 
 import dev.tepui.storage.group.consensus.Messenger;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.message.MessageDispatcher;
@@ -58,7 +59,11 @@ public final class ResourcePressure {
      * @param freeBytes the space still available to files
      * @param reserve the reserve in bytes, or {@link Disk#AUTOMATIC_RESERVE}
      */
-    public record Volume(LongSupplier totalBytes, LongSupplier freeBytes, long reserve) {}
+    public record Volume(LongSupplier totalBytes, LongSupplier freeBytes, long reserve) {
+        public CopySpace copySpace() {
+            return new CopySpace(freeBytes, () -> Disk.reserveBytes(totalBytes.getAsLong(), reserve));
+        }
+    }
 
     /**
      * The dependencies.

@@ -49,10 +49,14 @@ final class DamageIsolation {
         return new DamageScope(replicas, members.placement().get().layout());
     }
 
+    /** The replicas that cannot be read completely, or have diverged. */
     Set<Integer> damagedGroups() {
-        return groupsOf(incidents.present().stream());
+        return incidents.present().stream()
+                .flatMap(found -> scope().unreadableGroups(found).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The replicas that a repair of this damage discards. */
     Set<Integer> groupsOf(Stream<Damage> damage) {
         return damage.flatMap(found -> scope().groups(found).stream()).collect(Collectors.toCollection(TreeSet::new));
     }

@@ -41,6 +41,21 @@ record DamageScope(SortedMap<Integer, Optional<Shard>> replicas, GroupLayout lay
         return replicas.keySet().stream().filter(isAffected).toList();
     }
 
+    /** The replicas that cannot be read completely. The others can be copied, even if the repair will discard them. */
+    List<Integer> unreadableGroups(Damage damage) {
+        Store.Range part = damage.unreadable();
+        if (!damage.isInStore() || part == null || part.family() == Family.META) {
+            return groups(damage);
+        }
+        // In level 0, every search for an earlier key reads the first block.
+        boolean blocksEarlierKeys = damage.extent() == Extent.STORE
+                && Arrays.equals(part.from(), damage.range().from());
+        return replicas.keySet().stream()
+                .filter(mayHaveKeysIn(
+                        blocksEarlierKeys ? new Store.Range(part.family(), new byte[Integer.BYTES], part.to()) : part))
+                .toList();
+    }
+
     private Predicate<Integer> mayHaveKeysIn(Store.Range range) {
         if (range.family() == Family.ITEMS) {
             return group -> group != Replica.CATALOGUE

@@ -10,7 +10,7 @@ import java.util.TreeSet;
  *
  * @param running the groups in which it votes now
  * @param intact those of them that have a complete state without known damage
- * @param isRepairing whether it may stop replicas for a repair soon
+ * @param isRepairing whether it may stop replicas for a repair soon, or is rebuilding them
  */
 record MemberHealth(Set<Integer> running, Set<Integer> intact, boolean isRepairing) {
 

@@ -10,15 +10,18 @@ import dev.tepui.storage.pool.membership.Membership;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.GrowingTimeout;
+import dev.tepui.storage.task.OperationalException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,32 +38,37 @@ final class OtherCopies implements AutoCloseable {
 
     private final ReplicaRepairs.Parts parts;
     private final Membership.Parts members;
+    private final Supplier<MemberHealth> own;
     private final ExecutorService reader;
 
     /** The member that has read all of its replica, by group. */
     private final Map<Integer, Member> verified = new ConcurrentHashMap<>();
 
-    OtherCopies(ReplicaRepairs.Parts parts) {
+    OtherCopies(ReplicaRepairs.Parts parts, Supplier<MemberHealth> own) {
+        this.own = own;
         this.parts = parts;
         members = parts.members();
         reader = members.scheduler().machine().newPool("replica-check", 1, Integer.MAX_VALUE);
     }
 
-    void registerHandlers(MessageDispatcher messages, Supplier<MemberHealth> own) {
+    void registerHandlers(MessageDispatcher messages) {
         messages.registerWithoutBody(
                 () -> CompletableFuture.completedFuture(own.get().encode()), MessageKind.REPLICA_HEALTH);
-        messages.register(this::checkOnce, MessageKind.REPLICA_CHECK);
+        messages.register(request -> checkOnce(new BinaryReader(request, 1).getInt()), MessageKind.REPLICA_CHECK);
     }
 
-    private CompletionStage<byte[]> checkOnce(byte[] request) {
+    private CompletionStage<byte[]> checkOnce(int checked) {
         return checks.compute(
-                new BinaryReader(request, 1).getInt(),
+                checked,
                 (group, latest) -> latest == null || latest.isDone()
                         ? CompletableFuture.supplyAsync(() -> check(group), reader)
                         : latest);
     }
 
     private byte[] check(int group) {
+        if (!parts.space().allowsReplacement()) {
+            throw new OperationalException("the volume has too little free space to send a replica");
+        }
         long index = parts.groups().stored(group).readAll(parts.budget().pacer(Work.SNAPSHOT));
         return new BinaryWriter(Long.BYTES).putLong(index).toByteArray();
     }
@@ -107,22 +115,43 @@ final class OtherCopies implements AutoCloseable {
                 .thenCompose(checked -> poll());
     }
 
-    private CompletionStage<Void> verify(int group, Member member) {
+    /** Completes with whether the member that will have the last replica of a group has read it without an error. */
+    CompletionStage<Boolean> verifyLast(int group, Member member) {
+        Supplier<CompletionStage<Boolean>> isIntact =
+                () -> (member.equals(members.self()) ? CompletableFuture.completedFuture(own.get()) : poll(member))
+                        .thenApply(health -> health.intact().contains(group));
+        return isIntact.get()
+                .thenCompose(before -> before
+                        ? requestCheck(group, member).thenCompose(read -> isIntact.get())
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    private CompletionStage<byte[]> requestCheck(int group, Member member) {
+        if (member.equals(members.self())) {
+            return checkOnce(group);
+        }
         byte[] request = new BinaryWriter(5)
                 .putByte(MessageKind.REPLICA_CHECK.code())
                 .putInt(group)
                 .toByteArray();
+        return members.consensus()
+                .messenger()
+                .send(member.address(), request, checkTimeout.get())
+                .whenComplete((response, failure) -> {
+                    if (failure != null) {
+                        checkTimeout.recordFailure();
+                    }
+                });
+    }
+
+    private CompletionStage<Void> verify(int group, Member member) {
         return requiredIndex(group)
-                .thenCompose(required -> members.consensus()
-                        .messenger()
-                        .send(member.address(), request, checkTimeout.get())
-                        .thenAccept(response -> {
-                            if (new BinaryReader(response).getLong() >= required) {
-                                verified.put(group, member);
-                            }
-                        }))
+                .thenCompose(required -> requestCheck(group, member).thenAccept(response -> {
+                    if (new BinaryReader(response).getLong() >= required) {
+                        verified.put(group, member);
+                    }
+                }))
                 .exceptionally(failure -> {
-                    checkTimeout.recordFailure();
                     LOG.warn(
                             "cannot verify another replica group={} member={} reason={}",
                             group,
@@ -149,8 +178,15 @@ final class OtherCopies implements AutoCloseable {
     }
 
     /** Whether a member has verified its replica, and still reports it as intact. */
-    boolean isVerified(int group, PoolHealth health) {
+    private boolean isVerified(int group, PoolHealth health) {
         return health.intact(group).contains(verified.get(group));
+    }
+
+    /** The groups for which that holds. */
+    Set<Integer> verified(PoolHealth health) {
+        return verified.keySet().stream()
+                .filter(group -> isVerified(group, health))
+                .collect(Collectors.toSet());
     }
 
     /** A later repair needs its own verification. */

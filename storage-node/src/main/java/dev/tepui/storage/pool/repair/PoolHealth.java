@@ -29,6 +29,13 @@ record PoolHealth(Member self, Map<Member, MemberHealth> others) {
         return !health.isRepairing() && health.intact().equals(health.running());
     }
 
+    /** Whether another member of this cell is making progress with a repair of its own. */
+    boolean hasRepairingNeighbour() {
+        return others.keySet().stream()
+                .anyMatch(member ->
+                        member.cell() == self.cell() && others.get(member).isRepairing());
+    }
+
     /**
      * Whether a group keeps its quorum without this replica. Damaged members take turns in the order of their hosts.
      */

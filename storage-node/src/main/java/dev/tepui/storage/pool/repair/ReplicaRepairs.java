@@ -1,9 +1,12 @@
 package dev.tepui.storage.pool.repair;
 
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Damage.Extent;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.table.Table;
@@ -19,20 +22,22 @@ import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.poison.CommandSummary;
 import dev.tepui.storage.pool.poison.StateCopy;
+import dev.tepui.storage.pool.repair.RepairPlan.Act;
+import dev.tepui.storage.pool.repair.RepairPlan.Wait;
 import dev.tepui.storage.task.Worker;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,21 +45,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes this member's {@link Incident}s through their stages. It discards damaged data once other members have verified
- * their copies. The membership then acquires the replicas that lack their state. Thread-safe and non-blocking.
+ * Performs the repairs of a running member. Thread-safe and non-blocking.
+ *
+ * <ol>
+ *   <li>{@link DamageIsolation} keeps reads and leaderships away from data that has failed a read.
+ *   <li>{@link DamageRechecks} reads it again, which confirms or withdraws the {@link Incident}.
+ *   <li>{@link OtherCopies} has another member read its whole replica of each affected group.
+ *   <li>When {@link RepairPlan} allows it, the data is read once more and then discarded.
+ *   <li>The membership acquires the replicas that lack their state.
+ * </ol>
  */
 public final class ReplicaRepairs implements Worker, StateSources {
-
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
     private static final long IDLE_MILLIS = 10_000;
     private static final long BUSY_MILLIS = 300;
     private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
-    private static final String NO_COPY = "No other member has a verified copy of %s.";
 
     /** @param isWhole whether all replicas that belong here are voters and have caught up */
     public record Parts(
             Membership.Parts members,
             Store store,
+            CopySpace space,
             RepairableGroups groups,
             StateCopy copy,
             BackgroundBudget budget,
@@ -63,27 +74,30 @@ public final class ReplicaRepairs implements Worker, StateSources {
     private final Parts parts;
     private final Membership.Parts members;
     private final Incidents incidents;
+    private final Quarantine quarantine;
     private final OtherCopies copies;
     private final DamageIsolation isolation;
+    private final DamageRechecks rechecks;
+    private final Obstacles obstacles;
     private final List<PeriodicTask> tasks;
     private final CompletableFuture<String> restartRequired = new CompletableFuture<>();
-    private final Map<Stage, String> obstacles = new ConcurrentHashMap<>();
     private final AtomicInteger stateCopies = new AtomicInteger();
 
     /** The groups that may rejoin although files are set aside. */
     private volatile Set<Integer> released = Set.of();
 
-    /** Such a repair must not keep other members waiting for their turn. */
-    private volatile boolean lacksCopy;
-
     public ReplicaRepairs(Parts parts) {
         this.parts = parts;
         members = parts.members();
         incidents = members.directory().incidents();
-        copies = new OtherCopies(parts);
+        quarantine = new Quarantine(incidents);
+        copies = new OtherCopies(parts, this::health);
         isolation = new DamageIsolation(parts, copies);
+        rechecks = new DamageRechecks(parts);
+        obstacles = new Obstacles(members.scheduler()::nowMillis);
         tasks = List.of(
                 task("damage-isolation", isolation::run),
+                task("damage-recheck", () -> actAfter(rechecks.runDue())).withLongRuns(),
                 task("damage-repair", this::repair).withLongRuns());
         isolation.redirectReads();
         incidents.onChange(() -> {
@@ -94,15 +108,20 @@ public final class ReplicaRepairs implements Worker, StateSources {
 
     private PeriodicTask task(String name, Supplier<CompletionStage<Void>> work) {
         return new PeriodicTask(name, IDLE_MILLIS, members.scheduler(), work)
-                .withDelay(() -> isIdle() || !incidents.hasOtherCopies() ? IDLE_MILLIS : BUSY_MILLIS);
+                .withDelay(
+                        () -> isIdle() || !incidents.hasOtherCopies() && !hasReadErrors() ? IDLE_MILLIS : BUSY_MILLIS);
     }
 
     private boolean isIdle() {
         return incidents.all().stream().allMatch(incident -> incident.stage() == Stage.REPAIRED);
     }
 
+    private boolean hasReadErrors() {
+        return incidents.present().stream().anyMatch(Damage::isReadError);
+    }
+
     public void registerHandlers(MessageDispatcher messages) {
-        copies.registerHandlers(messages, this::health);
+        copies.registerHandlers(messages);
     }
 
     @Override
@@ -114,6 +133,7 @@ public final class ReplicaRepairs implements Worker, StateSources {
     public void close() {
         tasks.forEach(PeriodicTask::close);
         copies.close();
+        rechecks.close();
     }
 
     /** Reports that this member's replica differs from the majority. It stops serving and is rebuilt. */
@@ -128,37 +148,53 @@ public final class ReplicaRepairs implements Worker, StateSources {
         return restartRequired;
     }
 
-    /** Whether damage is present that other members can repair. */
+    /** Whether damage is confirmed that other members can repair. */
     public boolean isPending() {
-        return incidents.hasOtherCopies() && !incidents.present().isEmpty();
+        return incidents.hasOtherCopies() && incidents.reported().stream().anyMatch(Incident::isPresent);
     }
 
-    /** Whether a repair will replace the group's replica, so that its failure needs no restart. */
-    public boolean replaces(int group) {
-        return isPending() && isolation.damagedGroups().contains(group);
+    /** Whether the group's replica has suspected or confirmed damage, for which a repair discards it. */
+    public boolean mayReplace(int group) {
+        return isolation.groupsOf(incidents.present().stream()).contains(group);
     }
 
-    /** Why the incidents in a stage cannot proceed, as a sentence. */
+    /** Whether the repair will replace or restart the group's replica, so that its failure needs no new process. */
+    public boolean handlesFailureOf(int group) {
+        Stream<Damage> awaited =
+                incidents.present().stream().filter(damage -> incidents.hasOtherCopies() || damage.isReadError());
+        return incidents.hasSuspicions() || isolation.groupsOf(awaited).contains(group);
+    }
+
+    /** Why the incidents in a stage have been unable to proceed for a while, as a sentence. */
     public Optional<String> obstacle(Stage stage) {
-        return Optional.ofNullable(obstacles.get(stage));
+        return obstacles.lasting(stage);
+    }
+
+    /** See {@link OtherCopies#verifyLast}. */
+    public CompletionStage<Boolean> verifyLastCopy(int group, Member member) {
+        return copies.verifyLast(group, member);
     }
 
     private MemberHealth health() {
         if (restartRequired.isDone()) {
             return MemberHealth.UNAVAILABLE;
         }
-        Set<Integer> running = replicas()
+        Set<Integer> running = replicas().stream()
                 .filter(replica -> !Readiness.isFailed(replica))
                 .map(Replica.Status::group)
                 .filter(members.directory().node()::holds)
                 .collect(Collectors.toSet());
         Set<Integer> intact = new HashSet<>(running);
         intact.removeAll(isolation.damagedGroups());
-        return new MemberHealth(running, intact, isPending() && !lacksCopy);
+        // A repair that cannot begin must not keep other members waiting for their turn.
+        boolean isRepairing = isPending()
+                ? !obstacles.preventRepair()
+                : !incidents.in(Stage.REBUILDING).isEmpty();
+        return new MemberHealth(running, intact, isRepairing);
     }
 
-    private Stream<Replica.Status> replicas() {
-        return members.consensus().replicas().stream().map(Replica::status);
+    private List<Replica.Status> replicas() {
+        return members.consensus().replicas().stream().map(Replica::status).toList();
     }
 
     @Override
@@ -175,13 +211,22 @@ public final class ReplicaRepairs implements Worker, StateSources {
         return copies.poll().thenCompose(health -> {
             List<Member> sources = health.intact(group);
             if (sources.isEmpty()) {
-                obstacles.put(Stage.REBUILDING, NO_COPY.formatted(Replica.nameOf(group)));
+                obstacles.record(
+                        Stage.REBUILDING, new Wait(RepairPlan.NO_COPY.formatted(Replica.nameOf(group)), false));
                 return DONE;
             }
-            obstacles.remove(Stage.REBUILDING);
+            obstacles.clear(Stage.REBUILDING);
             Member source = sources.get(Math.floorMod(stateCopies.getAndIncrement(), sources.size()));
             return copies.requiredIndex(group).thenCompose(index -> parts.copy().fetch(group, index, source, importer));
         });
+    }
+
+    @Override
+    public boolean tryHandle(RuntimeException failure) {
+        if (failure instanceof DamageException found) {
+            incidents.report(found.damage(), found.getMessage());
+        }
+        return failure instanceof StoreException && (isPending() || incidents.hasSuspicions());
     }
 
     @Override
@@ -197,146 +242,220 @@ public final class ReplicaRepairs implements Worker, StateSources {
                 incident -> incident.damage().isSameAs(cause), incident -> incident.withIncompleteTables(tables));
     }
 
-    private CompletionStage<Void> repair() {
-        if (parts.store().needsRestart()) {
-            restartRequired.complete("the store must be reopened because of a damaged file");
-        }
-        if (isIdle() || restartRequired.isDone()) {
-            return DONE;
-        }
-        return CompletableFuture.runAsync(this::updateIncidents, members.blocking())
-                .thenCompose(updated -> releaseSetAside())
-                .thenCompose(done -> discardFound());
+    /** Restarts what a read error has stopped. A suspicion would not survive a restart of the process. */
+    private CompletionStage<Void> actAfter(CompletionStage<DamageRechecks.Result> recheck) {
+        return recheck.thenAcceptAsync(
+                result -> {
+                    List<Integer> failed = replicas().stream()
+                            .filter(Readiness::isFailed)
+                            .map(Replica.Status::group)
+                            .toList();
+                    if (result.hasWithdrawn()) {
+                        copies.forgetVerified();
+                    }
+                    describeIncidents();
+                    if (parts.store().needsRestart() && !incidents.hasSuspicions()) {
+                        restartRequired.complete("the store must be reopened because of a damaged or unreadable file");
+                    } else if (result.hasWithdrawnLog() && !failed.isEmpty()) {
+                        restartRequired.complete("the Raft log must be reopened after a read error");
+                    } else if (result.hasWithdrawn()) {
+                        stopReplicas(failed);
+                    }
+                },
+                members.blocking());
     }
 
-    private void updateIncidents() {
+    /** The membership starts them again from what the store has, as after a crash. */
+    private void stopReplicas(Collection<Integer> groups) {
+        groups.forEach(members.consensus()::stop);
+        groups.forEach(members.replicas()::close);
+    }
+
+    private void describeIncidents() {
         DamageScope scope = isolation.scope();
         incidents.change(
-                Incident::isPresent,
+                incident -> incident.isPresent() && incident.stage() != Stage.SUSPECTED,
                 incident -> incident.affecting(
                         scope.groups(incident.damage()),
                         DamageScope.tables(incident, parts.groups().catalogue())));
-        List<Incident> rebuilding = incidents.in(Stage.REBUILDING);
-        if (!rebuilding.isEmpty() && parts.isWhole().getAsBoolean()) {
-            incidents.advance(rebuilding::contains, Stage.REPAIRED);
-            obstacles.remove(Stage.REBUILDING);
-            LOG.info("repaired damaged data incidents={}", rebuilding.size());
-        }
     }
 
-    /** Deletes the files that were set aside before the missing replicas arrive, which may need their space. */
-    private CompletionStage<Void> releaseSetAside() {
-        Placement placement = members.placement().get();
-        if (incidents.in(Stage.SET_ASIDE).isEmpty() || placement.version() == 0) {
+    private CompletionStage<Void> repair() {
+        if (restartRequired.isDone()) {
             return DONE;
         }
-        Set<Integer> missing = new TreeSet<>(placement.groupsTouching(members.self()));
-        missing.removeAll(health().running());
-        return copies.verify(missing)
+        return makeRoomForSnapshots()
+                .thenCompose(done -> repairSetAside())
+                .thenCompose(done -> repairConfirmed())
+                .thenCompose(done -> incidents.in(Stage.REBUILDING).isEmpty()
+                        ? DONE
+                        : CompletableFuture.runAsync(this::finishRebuilding, members.blocking()));
+    }
+
+    private RepairPlan plan(PoolHealth health) {
+        return new RepairPlan(
+                members.placement().get(),
+                replicas(),
+                health,
+                copies.verified(health),
+                parts.space().allowsReplacement());
+    }
+
+    /** Discards outdated states that leave no room for the Raft snapshots that will replace them. */
+    private CompletionStage<Void> makeRoomForSnapshots() {
+        List<Replica> cramped = members.consensus().replicas().stream()
+                .filter(Replica::needsSpaceOfItsState)
+                .toList();
+        if (cramped.isEmpty()) {
+            return DONE;
+        }
+        return copies.verify(cramped.stream().map(Replica::group).toList())
                 .thenAcceptAsync(
                         health -> {
-                            if (!recordObstacle(Stage.SET_ASIDE, unverified(missing, health))) {
-                                new Quarantine(incidents).delete();
-                                incidents.advance(incident -> incident.stage() == Stage.SET_ASIDE, Stage.REBUILDING);
-                                copies.forgetVerified();
-                            }
-                            released = missing.stream()
-                                    .filter(group -> copies.isVerified(group, health))
-                                    .collect(Collectors.toSet());
+                            tryDiscard(cramped.stream()
+                                    .filter(Replica::needsSpaceOfItsState)
+                                    .map(Replica::group)
+                                    .filter(copies.verified(health)::contains)
+                                    .collect(Collectors.toCollection(TreeSet::new)));
+                            copies.forgetVerified();
                         },
                         members.blocking());
     }
 
-    private CompletionStage<Void> discardFound() {
-        // The log is repaired first, because it determines which entries another copy must have.
-        List<Incident> all = incidents.in(Stage.FOUND);
-        List<Incident> found = has(all, Extent.LOG)
-                ? all.stream()
-                        .filter(incident -> incident.damage().extent() == Extent.LOG)
-                        .toList()
-                : all;
-        if (found.isEmpty() || !incidents.hasOtherCopies()) {
+    /** Deletes the files that were set aside before the missing replicas arrive, which may need their space. */
+    private CompletionStage<Void> repairSetAside() {
+        if (incidents.in(Stage.SET_ASIDE).isEmpty()) {
             return DONE;
         }
-        return copies.verify(groupsOf(found))
-                .thenAcceptAsync(health -> discardIfSafe(found, health), members.blocking());
+        Placement placement = members.placement().get();
+        Set<Integer> missing = new TreeSet<>(
+                placement.version() == 0 ? List.of(Replica.CATALOGUE) : placement.groupsTouching(members.self()));
+        missing.removeAll(health().running());
+        return copies.verify(missing)
+                .thenAcceptAsync(
+                        health -> {
+                            boolean mayReturn = quarantine.hasUnreadableStore()
+                                    || quarantine.unreadableLog().isPresent();
+                            RepairPlan plan = plan(health);
+                            // A group that rejoins would lose its state again if the files came back.
+                            released = mayReturn ? Set.of() : plan.verified();
+                            if (placement.version() == plan.placement().version()) {
+                                perform(
+                                        Stage.SET_ASIDE,
+                                        plan.forSetAside(missing, () -> mayReturn && quarantine.isReadableAgain()),
+                                        health);
+                            }
+                        },
+                        members.blocking());
     }
 
-    private Set<Integer> groupsOf(List<Incident> found) {
-        return isolation.groupsOf(found.stream().map(Incident::damage));
+    private CompletionStage<Void> repairConfirmed() {
+        if (confirmed().isEmpty() || !incidents.hasOtherCopies()) {
+            obstacles.clear(Stage.CONFIRMED);
+            return DONE;
+        }
+        return copies.verify(groupsOf(confirmed())).thenCompose(health -> {
+            RepairPlan.Step step = stepForConfirmed(health);
+            if (step instanceof Wait) {
+                perform(Stage.CONFIRMED, step, health);
+                return DONE;
+            }
+            obstacles.clear(Stage.CONFIRMED);
+            return actAfter(rechecks.run(confirmed()))
+                    .thenCompose(checked -> copies.poll())
+                    .thenAcceptAsync(
+                            latest -> {
+                                if (!confirmed().isEmpty()) {
+                                    perform(Stage.CONFIRMED, stepForConfirmed(latest), latest);
+                                }
+                            },
+                            members.blocking());
+        });
     }
 
-    private void discardIfSafe(List<Incident> found, PoolHealth health) {
-        Set<Integer> groups = groupsOf(found);
-        boolean replacesStore = has(found, Extent.STORE);
-        boolean restarts = replacesStore || has(found, Extent.LOG);
-        List<Replica.Status> stopping = replicas()
-                .filter(replica -> restarts || groups.contains(replica.group()))
-                .toList();
-        Optional<String> unverified = unverified(groups, health);
-        lacksCopy = unverified.isPresent();
-        if (recordObstacle(Stage.FOUND, unverified.or(() -> indispensable(stopping, health)))) {
+    private RepairPlan.Step stepForConfirmed(PoolHealth health) {
+        List<Incident> confirmed = confirmed();
+        return plan(health).forConfirmed(confirmed, groupsOf(confirmed));
+    }
+
+    private List<Incident> confirmed() {
+        return RepairPlan.nextToRepair(incidents.in(Stage.CONFIRMED));
+    }
+
+    private Set<Integer> groupsOf(List<Incident> some) {
+        return isolation.groupsOf(some.stream().map(Incident::damage));
+    }
+
+    /** Only a wait may be performed outside the blocking thread. */
+    private void perform(Stage stage, RepairPlan.Step step, PoolHealth health) {
+        if (step instanceof Wait wait) {
+            obstacles.record(stage, wait);
+            if (wait.isForQuorum() && health.hasRepairingNeighbour()) {
+                obstacles.excuse(stage);
+            }
             return;
         }
-        if (replacesStore) {
-            incidents.advance(
-                    incident -> found.contains(incident) && incident.damage().isInStore(), Stage.REPLACEABLE);
+        obstacles.clear(stage);
+        switch ((Act) step) {
+            case DISCARD_REPLICAS -> discard(confirmed());
+            case RESTART_TO_REPLACE_STORE -> {
+                incidents.advance(
+                        incident ->
+                                incident.stage() == stage && incident.damage().isInStore(),
+                        Stage.REPLACEABLE);
+                restartRequired.complete("the next start replaces damaged files");
+            }
+            case RESTART_TO_SALVAGE_LOG -> restartRequired.complete("the next start replaces damaged files");
+            case RESTART_TO_BRING_BACK -> restartRequired.complete("the files that were set aside are readable again");
+            case DELETE_SET_ASIDE -> {
+                quarantine.delete();
+                incidents.advance(incident -> incident.stage() == stage, Stage.REBUILDING);
+                copies.forgetVerified();
+            }
+            default -> throw new IllegalArgumentException(step.toString());
         }
-        if (restarts) {
-            restartRequired.complete("the next start replaces damaged files");
-        } else {
-            discardReplicas(found, groups);
-        }
     }
 
-    private static boolean has(List<Incident> found, Extent extent) {
-        return found.stream().anyMatch(incident -> incident.damage().extent() == extent);
-    }
-
-    private Optional<String> unverified(Set<Integer> groups, PoolHealth health) {
-        return groups.stream()
-                .filter(group -> !copies.isVerified(group, health))
-                .findFirst()
-                .map(group -> NO_COPY.formatted(Replica.nameOf(group)));
-    }
-
-    /** A member with a failed replica does not wait, because the others may be waiting for that replica. */
-    private static Optional<String> indispensable(List<Replica.Status> stopping, PoolHealth health) {
-        return stopping.stream().anyMatch(Readiness::isFailed)
-                ? Optional.empty()
-                : stopping.stream()
-                        .filter(replica -> !health.canSpare(replica))
-                        .findFirst()
-                        .map(replica -> "The quorum of " + Replica.nameOf(replica.group())
-                                + " needs this member until the others are healthy.");
-    }
-
-    /** Returns whether there is one. */
-    private boolean recordObstacle(Stage stage, Optional<String> obstacle) {
-        if (obstacle.isEmpty()) {
-            obstacles.remove(stage);
-        } else if (!obstacle.get().equals(obstacles.put(stage, obstacle.get()))) {
-            LOG.warn("the repair of damaged data is waiting reason={}", obstacle.get());
-        }
-        return obstacle.isPresent();
-    }
-
-    private void discardReplicas(List<Incident> found, Set<Integer> groups) {
-        groups.forEach(members.consensus()::stop);
-        groups.forEach(members.replicas()::close);
-        if (!members.replicas().bootstraps().isEmpty()) {
-            // A split has just passed data to a group that has not been verified. The replicas start again.
+    private void discard(List<Incident> confirmed) {
+        if (!tryDiscard(groupsOf(confirmed))) {
             return;
         }
-        LOG.warn("discarding damaged replicas, of which other members have verified copies groups={}", groups);
-        groups.forEach(group -> parts.groups().stored(group).abandon());
-        for (Incident incident : found) {
-            if (incident.damage().extent() != Extent.TABLE_FILE || parts.store().tryDiscard(incident.damage())) {
-                incidents.advance(incident::equals, Stage.REBUILDING);
+        for (Incident incident : confirmed) {
+            Damage damage = incident.damage();
+            Predicate<Incident> same =
+                    other -> other.stage() == Stage.CONFIRMED && other.damage().isSameAs(damage);
+            if (damage.extent() != Extent.TABLE_FILE || parts.store().tryDiscard(damage)) {
+                incidents.advance(same, Stage.REBUILDING);
             } else {
-                incidents.change(incident::equals, stuck -> stuck.withExtent(Extent.STORE));
+                incidents.change(same, stuck -> stuck.withExtent(Extent.STORE));
             }
         }
         copies.forgetVerified();
+    }
+
+    private boolean tryDiscard(Set<Integer> groups) {
+        stopReplicas(groups);
+        if (!members.replicas().bootstraps().isEmpty()) {
+            // A split has just passed data to a group that has not been verified. The replicas start again.
+            return false;
+        }
+        for (int group : groups) {
+            LOG.warn("discarding a replica, of which another member has a verified copy group={}", group);
+            parts.groups().stored(group).abandon();
+        }
+        return true;
+    }
+
+    private void finishRebuilding() {
+        List<Incident> rebuilding = incidents.in(Stage.REBUILDING);
+        if (parts.isWhole().getAsBoolean()) {
+            incidents.advance(rebuilding::contains, Stage.REPAIRED);
+            obstacles.clear(Stage.REBUILDING);
+            LOG.info("repaired damaged data incidents={}", rebuilding.size());
+        } else if (!parts.space().allowsReplacement()) {
+            obstacles.record(Stage.REBUILDING, new Wait(RepairPlan.NO_ROOM, false));
+        } else {
+            obstacles.clear(Stage.REBUILDING, RepairPlan.NO_ROOM);
+        }
     }
 }

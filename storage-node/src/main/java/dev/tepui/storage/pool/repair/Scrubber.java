@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.repair;
 
 import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.admission.VerificationPace;
 import dev.tepui.storage.pool.admission.Work;
@@ -8,6 +9,7 @@ import dev.tepui.storage.pool.damage.HintFile;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Worker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +88,7 @@ public final class Scrubber implements Worker {
     private record Listed(VerifiableFiles owner, Path file, long bytes) {}
 
     private final List<VerifiableFiles> sources;
+    private final DamageReports reports;
     private final HintFile saved;
     private final long intervalMillis;
     private final Machine machine;
@@ -101,11 +104,13 @@ public final class Scrubber implements Worker {
 
     public Scrubber(
             List<VerifiableFiles> sources,
+            DamageReports reports,
             Path progressFile,
             long intervalMillis,
             Scheduler scheduler,
             BackgroundBudget budget) {
         this.sources = sources;
+        this.reports = reports;
         this.saved = new HintFile(progressFile);
         this.intervalMillis = intervalMillis;
         pace = new VerificationPace(budget, Work.SCRUB, intervalMillis);
@@ -183,6 +188,9 @@ public final class Scrubber implements Worker {
         if (!remaining.isEmpty()) {
             Listed next = remaining.firstEntry().getValue();
             next.owner().verify(next.file(), pace.after(machine.epochMillis() - before.startedAtMillis()));
+            if (reports.hasSuspicions()) {
+                throw new OperationalException("a file cannot be read, and may or may not be damaged");
+            }
             remaining.pollFirstEntry();
             if (!remaining.isEmpty()) {
                 return before.at(next.file().toString(), before.bytesDone() + next.bytes(), total);

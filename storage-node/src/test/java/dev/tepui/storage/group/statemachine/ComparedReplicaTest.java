@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Family;
@@ -152,7 +153,7 @@ class ComparedReplicaTest {
                 snapshot -> hold(replica),
                 snapshot -> replica.apply(new Command.RecordComparison(ComparisonState.NONE)),
                 snapshot -> {
-                    replica.machine.exportTo(copy);
+                    WholeExport.write(replica.machine, copy);
                     replica.machine.importFrom(copy);
                 },
                 snapshot -> {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
@@ -165,7 +166,7 @@ class GroupSplitterTest {
         behind.apply(PREPARE);
         parent.apply(PREPARE);
         parent.apply(SPLIT);
-        parent.machine.exportTo(snapshot);
+        WholeExport.write(parent.machine, snapshot);
         behind.machine.importFrom(snapshot);
         Map<Bytes, Bytes> inherited = requestsOfChild(store);
 
@@ -242,8 +243,8 @@ class GroupSplitterTest {
         parent.apply(SPLIT);
         Machines child = child();
         child.apply(Machines.put(UPPER, Machines.item(8)));
-        parent.machine.exportTo(ofParent);
-        child.machine.exportTo(ofChild);
+        WholeExport.write(parent.machine, ofParent);
+        WholeExport.write(child.machine, ofChild);
         MemoryStore other = new MemoryStore();
         Machines behind = new Machines(open(other, 0));
         behind.apply(Machines.put(LOWER, Machines.item(1)));

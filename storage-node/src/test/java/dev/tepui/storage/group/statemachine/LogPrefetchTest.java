@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.StateMachine.Arrival;
 import dev.tepui.storage.group.consensus.StateMachine.Entry;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
@@ -193,7 +194,7 @@ class LogPrefetchTest {
     void shouldDiscardWhatWasPrefetchedBeforeASnapshot(@TempDir Path directory) {
         GroupStateMachine leader = new GroupStateMachine(new Shard(0, 0, 0xFFFF), new MemoryStore());
         leader.applyAll(receive(List.of(entry(put(TABLE, 100, 3)))));
-        leader.exportTo(directory);
+        WholeExport.write(leader, directory);
 
         machine.importFrom(directory);
 

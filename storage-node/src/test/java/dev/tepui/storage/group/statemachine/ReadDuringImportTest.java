@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
@@ -56,7 +57,7 @@ class ReadDuringImportTest {
     private void export() {
         Machines source = new Machines(new GroupStateMachine(SHARD, new MemoryStore()));
         source.apply(Machines.put(Machines.key(1, 7, 1), Machines.item(3)));
-        source.machine.exportTo(directory);
+        WholeExport.write(source.machine, directory);
     }
 
     /** Returns a view of the store that runs {@code event} after the first key is read. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.Independent;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.group.vector.NaiveSearch;
@@ -115,7 +116,7 @@ class VectorSearchPropertyTest {
                 groups.get(group).machine.vectors().reconcile(List.of(entries.schema));
             } else if (kind < 99) {
                 Path snapshot = Files.createDirectory(directory.resolve("" + snapshots++));
-                groups.get(group).machine.exportTo(snapshot);
+                WholeExport.write(groups.get(group).machine, snapshot);
                 others.get(group).machine.importFrom(snapshot);
             } else if (groups.size() == 1) {
                 apply(0, new Command.SplitGroup(1, FIRST_HASH, List.of("a")));

@@ -50,16 +50,97 @@ class QuarantineTest {
         restart();
 
         assertThat(root.resolve("store")).isEmptyDirectory();
-        assertThat(Files.exists(root.resolve("damaged/1/store/items"))).isEqualTo(isKept);
+        assertThat(Files.exists(root.resolve("damaged/unreadable/store/items"))).isEqualTo(isKept);
+        assertThat(Files.exists(root.resolve("damaged"))).isEqualTo(isKept);
     }
 
     @Test
     void shouldKeepAnUnusableStoreWithItsKeys() {
-        restart().reportFailedStart(new DamageException(damage, "cannot open the database", null));
+        assertThat(failToStart(damage).in(Incident.Stage.SET_ASIDE)).hasSize(1);
 
-        assertThat(restart().in(Incident.Stage.SET_ASIDE)).hasSize(1);
         assertThat(root.resolve("damaged/1/store/items")).hasContent("data");
         assertThat(root.resolve("damaged/1/keys/items-1")).hasContent("key");
+        assertThat(restart().in(Incident.Stage.SET_ASIDE)).hasSize(1);
+    }
+
+    @Test
+    void shouldRetryABriefReadErrorWithoutRecordingIt() {
+        Incidents incidents = restart();
+        FailedStarts starts = new FailedStarts(incidents);
+
+        for (nowMillis = 0; nowMillis < Incident.PERSISTENT_MILLIS; nowMillis += 1_000) {
+            assertThat(starts.tryRecover(failure(unreadable()), nowMillis)).isTrue();
+            attempt(incidents);
+        }
+
+        assertThat(incidents.all()).isEmpty();
+        assertThat(root.resolve("damaged")).doesNotExist();
+    }
+
+    @Test
+    void shouldBringAnUnreadableStoreBackWithItsKeys() throws IOException {
+        Quarantine quarantine = new Quarantine(failToStart(unreadable()));
+        assertThat(root.resolve("store")).isEmptyDirectory();
+        assertThat(quarantine.isReadableAgain()).isTrue();
+        Files.writeString(root.resolve("store/interim"), "data");
+        Files.delete(root.resolve("keys/items-1"));
+
+        Incidents incidents = restart();
+
+        assertThat(root.resolve("store").toFile().list()).containsExactly("items");
+        assertThat(root.resolve("keys/items-1")).hasContent("key");
+        assertThat(incidents.in(Incident.Stage.CONFIRMED))
+                .as("until the recheck")
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldBringAnUnreadableStoreBackWithoutTheIncidents() throws IOException {
+        failToStart(unreadable());
+        Files.delete(root.resolve("damage"));
+
+        restart();
+
+        assertThat(damage.file()).hasContent("data");
+    }
+
+    @Test
+    void shouldKeepTheFirstStoreWhenTheInterimOneIsUnreadableToo() {
+        Incidents incidents = restart();
+        FailedStarts starts = new FailedStarts(incidents);
+
+        for (nowMillis = 0; nowMillis < 10 * Incident.PERSISTENT_MILLIS; nowMillis += 2_000) {
+            assertThat(starts.tryRecover(failure(unreadable()), nowMillis)).isTrue();
+            attempt(incidents);
+        }
+
+        assertThat(root.resolve("damaged").toFile().list()).containsExactly("unreadable");
+        restart();
+        assertThat(damage.file()).hasContent("data");
+    }
+
+    /** A process of an earlier release, or one that was killed, leaves this verdict behind. */
+    @Test
+    void shouldTryAStoreThatAnotherProcessHasFoundUnusable() {
+        restart().reportUnusable(damage, "cannot open the database");
+
+        restart();
+
+        assertThat(damage.file()).hasContent("data");
+    }
+
+    @Test
+    void shouldNeverSetAnOnlyCopyAside() {
+        Incidents incidents = new Incidents(root, () -> nowMillis, false);
+        FailedStarts starts = new FailedStarts(incidents);
+
+        for (nowMillis = 0; nowMillis < 10 * Incident.PERSISTENT_MILLIS; nowMillis += 2_000) {
+            attempt(incidents);
+            assertThat(starts.tryRecover(failure(unreadable()), nowMillis)).isTrue();
+        }
+
+        assertThat(starts.tryRecover(failure(damage), nowMillis)).isFalse();
+        assertThat(damage.file()).hasContent("data");
     }
 
     @Test
@@ -71,8 +152,31 @@ class QuarantineTest {
         assertThat(root.resolve("damaged/1/store/items")).hasContent("data");
     }
 
+    private Damage unreadable() {
+        return damage.withCause(Damage.Cause.READ_ERROR);
+    }
+
+    private static DamageException failure(Damage found) {
+        return new DamageException(found, "cannot open the database", null);
+    }
+
+    /** Starts a process whose attempts fail until the store is gone. */
+    private Incidents failToStart(Damage found) {
+        Incidents incidents = restart();
+        FailedStarts starts = new FailedStarts(incidents);
+        while (Files.exists(found.file())) {
+            assertThat(starts.tryRecover(failure(found), nowMillis)).isTrue();
+            nowMillis += 2_000;
+            attempt(incidents);
+        }
+        return incidents;
+    }
+
     private Incidents restart() {
-        Incidents incidents = new Incidents(root, () -> nowMillis, true);
+        return attempt(new Incidents(root, () -> nowMillis, true));
+    }
+
+    private Incidents attempt(Incidents incidents) {
         NodeDirectory.open(root, "pool", "member", incidents).close();
         return incidents;
     }

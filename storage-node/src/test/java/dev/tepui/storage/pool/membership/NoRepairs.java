@@ -21,4 +21,9 @@ public final class NoRepairs implements StateSources {
     public void reportLostWrite(Damage cause, byte[] request) {
         throw new AssertionError(cause);
     }
+
+    @Override
+    public boolean tryHandle(RuntimeException failure) {
+        return false;
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.task.OperationalException;
@@ -81,6 +82,7 @@ class ScrubberTest {
         };
         Scrubber scrubber = new Scrubber(
                 List.of(files),
+                DamageReports.NONE,
                 directory.resolve("scrub"),
                 WEEK_MILLIS,
                 new StoppedClock(),

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamageReports;
+import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
@@ -14,28 +15,39 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A member's store in which one table file can have a bad block. As in RocksDB, the store reports the damage when a
- * read or the scrubber meets it.
+ * A member's store in which one table file can have a bad block, or all reads fail. As in RocksDB, the store reports
+ * the damage when a read or the scrubber meets it.
  *
  * @param badFile belongs to the volume, and so survives the process; holds null while the volume is intact
  */
 record DamageableStore(Store intact, AtomicReference<Damage> badFile, DamageReports reports)
         implements Store, VerifiableFiles {
-    private static final String REASON = "block checksum mismatch";
+    private static final String REASON = "the block is corrupt or unreadable";
 
     private byte[] checked(Family family, byte[] key) {
         Damage damage = badFile.get();
-        if (damage != null
-                && damage.unreadable().family() == family
-                && Arrays.compareUnsigned(key, damage.unreadable().from()) >= 0
-                && Arrays.compareUnsigned(key, damage.unreadable().to()) < 0) {
+        Range range = damage == null ? null : damage.unreadable();
+        if (range == null
+                ? damage != null
+                : range.family() == family
+                        && Arrays.compareUnsigned(key, range.from()) >= 0
+                        && Arrays.compareUnsigned(key, range.to()) < 0) {
             reports.report(damage, REASON);
             throw new DamageException(damage, REASON, null);
         }
         return key;
+    }
+
+    @Override
+    public Optional<Damage> recheck(Damage damage) {
+        return damage.file() == null
+                ? Optional.of(damage)
+                : Optional.ofNullable(badFile.get()).filter(damage::isSameAs);
     }
 
     private Cursor checked(Family family, Cursor cursor) {
@@ -139,8 +151,8 @@ record DamageableStore(Store intact, AtomicReference<Damage> badFile, DamageRepo
     }
 
     @Override
-    public List<String> exportRanges(Snapshot view, List<Range> ranges, Path directory) {
-        return intact.exportRanges(view, ranges, directory);
+    public SequencedMap<String, ExportedFile> exportRanges(Snapshot view, List<Range> ranges) {
+        return intact.exportRanges(view, ranges);
     }
 
     @Override

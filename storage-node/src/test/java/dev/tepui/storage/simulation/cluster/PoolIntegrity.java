@@ -17,9 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Corrupts the data of a pool's members, requests verifications, and fails the run at a false alarm. */
@@ -31,9 +35,15 @@ public final class PoolIntegrity {
     /** Exceeds the error of a correct clock. */
     private static final long CLOCK_ERROR_MILLIS = 50;
 
+    private static final double NEARLY_FULL_SHARE = 0.85;
+
+    /** The manifest of a Raft snapshot, and what a replica keeps of a group that it has discarded. */
+    private static final long OVERHEAD_BYTES = 4_096;
+
     private final World world;
     private final SimulatedPool pool;
     private final Set<StateKey> diverged = new HashSet<>();
+    private long volumeBytes;
 
     PoolIntegrity(World world, SimulatedPool pool) {
         this.world = world;
@@ -89,6 +99,52 @@ public final class PoolIntegrity {
 
     /** Makes a random range unreadable, in a file that spans a wider one. Does nothing if it picks an empty family. */
     public void damage(SimulatedMember member) {
+        damage(member, Damage.Cause.CORRUPTION);
+    }
+
+    /** Makes reads of a random range or of the whole store fail, until {@link #endReadErrors}. */
+    public void beginReadErrors(SimulatedMember member, boolean isWholeStore) {
+        world.loop.reach(Situation.READS_FAILED);
+        if (isWholeStore) {
+            badFile(member)
+                    .set(new Damage(Damage.Extent.STORE, Damage.Finder.REQUEST, newFile(member))
+                            .withCause(Damage.Cause.READ_ERROR));
+        } else {
+            damage(member, Damage.Cause.READ_ERROR);
+        }
+    }
+
+    public void endReadErrors(SimulatedMember member) {
+        member.volume().endReadErrors();
+    }
+
+    /** From now on, the volumes are only so large that the pool's data fills 85 % of them. */
+    public void shrinkVolumes() {
+        volumeBytes = Math.max(volumeBytes, OVERHEAD_BYTES);
+    }
+
+    /** The size of each volume, which grows with the data; 0 before {@link #shrinkVolumes}. */
+    long volumeBytes() {
+        if (volumeBytes > 0) {
+            Map<String, Long> byZone = new HashMap<>();
+            pool.members()
+                    .forEach(
+                            member -> byZone.merge(member.zone(), member.store().exportedBytes(), Long::sum));
+            volumeBytes = Math.max(
+                    volumeBytes, (long) ((Collections.max(byZone.values()) + OVERHEAD_BYTES) / NEARLY_FULL_SHARE));
+        }
+        return volumeBytes;
+    }
+
+    private static AtomicReference<Damage> badFile(SimulatedMember member) {
+        return member.volume().current().badFile;
+    }
+
+    private Path newFile(SimulatedMember member) {
+        return member.directory().toAbsolutePath().resolve("store/db/" + world.loop.nowMicros() + ".sst");
+    }
+
+    private void damage(SimulatedMember member, Damage.Cause cause) {
         Family family = world.loop.pick(FAMILIES);
         List<byte[]> keys = keys(member, family);
         if (keys.isEmpty()) {
@@ -100,13 +156,14 @@ public final class PoolIntegrity {
                 .sorted()
                 .mapToObj(keys::get)
                 .toList();
-        Path file = member.directory().toAbsolutePath().resolve("store/db/" + world.loop.nowMicros() + ".sst");
-        member.badFile.set(new Damage(
-                Damage.Extent.TABLE_FILE,
-                Damage.Finder.REQUEST,
-                file,
-                range(family, bounds.get(0), bounds.get(3)),
-                range(family, bounds.get(1), bounds.get(2))));
+        badFile(member)
+                .set(new Damage(
+                        Damage.Extent.TABLE_FILE,
+                        Damage.Finder.REQUEST,
+                        newFile(member),
+                        range(family, bounds.get(0), bounds.get(3)),
+                        range(family, bounds.get(1), bounds.get(2)),
+                        cause));
         world.loop.note("a file of " + family + " is damaged: "
                 + bounds.stream().map(Bytes::new).toList());
         world.loop.reach(Situation.FILE_DAMAGED);
@@ -137,16 +194,28 @@ public final class PoolIntegrity {
         world.await("the verification of " + pool.region(), () -> {
             request(sinceMillis);
             List<JsonNode> states = states();
-            return pool.members().stream().allMatch(member -> member.badFile.get() == null)
-                    && states.stream()
-                            .flatMap(state -> state.findValuesAsText("state").stream())
-                            .allMatch(IntegrityState.Damage.REPAIRED::equals)
+            return isRepaired(states)
                     && pool.groups().numbers().stream()
                             .allMatch(group -> comparison(states, group)
                                             .path("verifiedAtMillis")
                                             .asLong()
                                     >= sinceMillis);
         });
+    }
+
+    /** Blocks until every member is ready and has no damage. */
+    public void awaitRepaired() {
+        world.await(
+                "the repair of " + pool.region(),
+                () -> isRepaired(states())
+                        && List.copyOf(pool.members()).stream().allMatch(SimulatedMember::isReady));
+    }
+
+    private boolean isRepaired(List<JsonNode> states) {
+        return pool.members().stream().allMatch(member -> badFile(member).get() == null)
+                && states.stream()
+                        .flatMap(state -> state.findValuesAsText("state").stream())
+                        .allMatch(IntegrityState.Damage.REPAIRED::equals);
     }
 
     /** Returns what a group's leader reports; a missing node if there is no leader. Blocks. */

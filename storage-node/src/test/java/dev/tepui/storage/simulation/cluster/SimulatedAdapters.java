@@ -17,14 +17,17 @@ import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.admission.Timing;
+import dev.tepui.storage.pool.damage.Quarantine;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
+import dev.tepui.storage.simulation.kernel.Situation;
 import dev.tepui.storage.task.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,17 +66,25 @@ final class SimulatedAdapters implements Adapters, Network {
     @Override
     public Engines openEngines(NodeDirectory opened, KeyRing ring, Placements placements, NodeTls tls) {
         directory = opened;
+        SimulatedVolume.StoreFiles files;
         try {
-            // A data directory without these counts as damaged.
-            Files.createDirectories(directory.store());
+            files = member.volume().open(directory.store());
+            // A data directory without this counts as damaged.
             Files.createDirectories(directory.raft());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        ResourcePressure.Volume space = member.volume().space();
+        Quarantine quarantine = new Quarantine(directory.incidents());
+        if (quarantine.hasUnreadableStore()) {
+            world.loop.reach(Situation.STORE_SET_ASIDE);
+        }
         return new SimulatedEngines(
-                new DamageableStore(member.store(), member.badFile, directory.incidents()),
-                member.pool().groups().open(process, member.address()),
-                member.volume(),
+                new DamageableStore(files.content, files.badFile, directory.incidents()),
+                member.pool()
+                        .groups()
+                        .open(process, member.address(), space.copySpace(), quarantine::hasUnreadableStore),
+                space,
                 new LocalVectors.Storage(new VectorMemory(VECTOR_BYTES), new HnswFiles(directory.hnsw(), null)));
     }
 

@@ -2,13 +2,11 @@ package dev.tepui.storage.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.Node;
 import dev.tepui.storage.node.NodeExtension;
-import dev.tepui.storage.pool.protection.Disk;
-import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.node.NodeOpener;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.nio.charset.StandardCharsets;
@@ -17,27 +15,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** A pod with its volume and its clock. It runs the same {@link Node} as production. */
 public final class SimulatedMember {
-    private static final long VOLUME_BYTES = 100L << 30;
+
     private static final int CLOCK_ERROR_MAX_MILLIS = 20;
 
     /** The default termination grace period of Kubernetes. */
     private static final long GRACE_MILLIS = 30_000;
 
-    /** See {@link DamageableStore}. */
-    final AtomicReference<Damage> badFile = new AtomicReference<>();
+    /** Kubernetes starts an exited container again after at most this time, unless it keeps exiting. */
+    private static final int RESTART_MAX_MILLIS = 10_000;
 
     private final World world;
     private final SimulatedPool pool;
     private final String zone;
     private final String host;
-    private MemoryStore store = new MemoryStore();
+
     private long clockAheadMillis;
-    private int volume;
-    private boolean isVolumeFull;
+    private SimulatedVolume volume;
     private SimulatedProcess process;
     private SimulatedAdapters adapters;
     private Node node;
@@ -47,7 +43,7 @@ public final class SimulatedMember {
         this.pool = pool;
         this.zone = zone;
         this.host = host;
-        volume = pool.newVolume();
+        volume = newVolume();
         clockAheadMillis = world.loop.random().nextInt(-CLOCK_ERROR_MAX_MILLIS, CLOCK_ERROR_MAX_MILLIS);
     }
 
@@ -90,11 +86,26 @@ public final class SimulatedMember {
         node = null;
         process.spawn("main", () -> {
             world.loop.note("starts");
-            node = new Node(configuration, NodeExtension.NONE, adapters);
+            node = NodeOpener.open(configuration, NodeExtension.NONE, () -> adapters);
+            SimulatedProcess own = process;
+            node.restartRequired().thenAccept(reason -> world.loop.main().spawn("kubelet", () -> restart(own, reason)));
             node.start();
             node.serving().toCompletableFuture().join();
             startFunction();
         });
+    }
+
+    private SimulatedVolume newVolume() {
+        return new SimulatedVolume(pool.newVolume(), () -> pool.integrity().volumeBytes());
+    }
+
+    private void restart(SimulatedProcess exiting, String reason) {
+        if (process == exiting && isAlive()) {
+            world.loop.note(host + " exits: " + reason);
+            stop();
+            world.loop.pause(world.loop.random().nextInt(RESTART_MAX_MILLIS));
+            start();
+        }
     }
 
     /** Connects instances of the function to this member, if it is deployed. */
@@ -108,7 +119,7 @@ public final class SimulatedMember {
     public void crash() {
         if (isAlive()) {
             adapters.kill();
-            store = store.crashed();
+            volume.current().content = store().crashed();
         }
     }
 
@@ -130,10 +141,8 @@ public final class SimulatedMember {
     /** Crashes the member and gives it an empty volume. */
     public void loseVolume() {
         crash();
-        store = new MemoryStore();
         pool.groups().eraseDisk(address());
-        badFile.set(null);
-        volume = pool.newVolume();
+        volume = newVolume();
     }
 
     public void shiftClock(long millis) {
@@ -141,7 +150,7 @@ public final class SimulatedMember {
     }
 
     public void fillVolume(boolean isFull) {
-        isVolumeFull = isFull;
+        volume.fill(isFull);
     }
 
     /** Calls the admin API from the test's process. Blocks. */
@@ -191,13 +200,12 @@ public final class SimulatedMember {
         return isAlive() ? adapters.ports() : null;
     }
 
-    ResourcePressure.Volume volume() {
-        return new ResourcePressure.Volume(
-                () -> VOLUME_BYTES, () -> isVolumeFull ? 0 : VOLUME_BYTES / 2, Disk.AUTOMATIC_RESERVE);
+    SimulatedVolume volume() {
+        return volume;
     }
 
     Path directory() {
-        return world.directory.resolve(host + "-" + volume);
+        return world.directory.resolve(host + "-" + volume.number);
     }
 
     public String address() {
@@ -217,7 +225,7 @@ public final class SimulatedMember {
     }
 
     public MemoryStore store() {
-        return store;
+        return volume.current().content;
     }
 
     public String host() {

@@ -46,6 +46,13 @@ final class GroupHistory {
         return entries.get((int) (index - start - 1));
     }
 
+    /** Replaces a command with an empty entry. */
+    void erase(long index) {
+        entries.set(
+                (int) (index - start - 1),
+                new Entry(at(index).term(), new byte[0], at(index).members()));
+    }
+
     Members membersAt(long index) {
         return index > start ? at(index).members() : initial;
     }

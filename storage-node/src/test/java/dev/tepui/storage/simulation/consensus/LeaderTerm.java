@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.consensus;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
@@ -179,10 +180,13 @@ final class LeaderTerm {
     }
 
     private void sendSnapshot(SimulatedReplica to) {
+        if (!self.space.allowsMore()) {
+            return;
+        }
         Path directory = self.groups.newDirectory();
         long index;
         try {
-            index = self.machine.exportTo(directory).index();
+            index = WholeExport.write(self.machine, directory).index();
         } catch (DamageException damaged) {
             process.loop().note("cannot export " + Replica.nameOf(self.group()) + ": " + damaged.getMessage());
             return;

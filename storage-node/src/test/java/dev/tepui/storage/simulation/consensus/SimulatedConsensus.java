@@ -8,6 +8,7 @@ import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StoppedLog;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.task.OperationalException;
@@ -20,9 +21,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.logging.Handler;
 import java.util.stream.Collectors;
 
 /** The consensus engine of one simulated process. It does not support forced recovery. */
@@ -32,6 +35,8 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
     final SimulatedGroups groups;
     final SimulatedProcess process;
     final String address;
+    final CopySpace space;
+    final BooleanSupplier isPurgePaused;
 
     private final Map<Integer, ReplicaLog> disk;
     private final Map<Integer, SimulatedReplica> replicas = new TreeMap<>();
@@ -39,7 +44,14 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
     private Epoch epoch = new Epoch(0, true);
 
     SimulatedConsensus(
-            SimulatedGroups groups, SimulatedProcess process, String address, Map<Integer, ReplicaLog> disk) {
+            SimulatedGroups groups,
+            SimulatedProcess process,
+            String address,
+            Map<Integer, ReplicaLog> disk,
+            CopySpace space,
+            BooleanSupplier isPurgePaused) {
+        this.space = space;
+        this.isPurgePaused = isPurgePaused;
         this.groups = groups;
         this.process = process;
         this.address = address;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.WholeExport;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.simulation.kernel.Links;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -41,10 +44,13 @@ public final class SimulatedGroups {
 
     /** Opens the engine of a member with the logs that its earlier processes have left. */
     public Consensus open(SimulatedProcess process, String address) {
-        members.put(
-                address,
-                new SimulatedConsensus(
-                        this, process, address, disks.computeIfAbsent(address, empty -> new TreeMap<>())));
+        return open(process, address, CopySpace.UNLIMITED, () -> false);
+    }
+
+    /** The same on a finite volume. */
+    public Consensus open(SimulatedProcess process, String address, CopySpace space, BooleanSupplier isPurgePaused) {
+        Map<Integer, ReplicaLog> disk = disks.computeIfAbsent(address, empty -> new TreeMap<>());
+        members.put(address, new SimulatedConsensus(this, process, address, disk, space, isPurgePaused));
         return members.get(address);
     }
 
@@ -144,7 +150,7 @@ public final class SimulatedGroups {
 
     private Map<Path, ByteBuffer> export(SimulatedReplica replica) {
         Path exported = newDirectory();
-        replica.machine.exportTo(exported);
+        WholeExport.write(replica.machine, exported);
         Map<Path, ByteBuffer> contents = new TreeMap<>();
         try (Stream<Path> files = Files.list(exported)) {
             for (Path file : files.toList()) {

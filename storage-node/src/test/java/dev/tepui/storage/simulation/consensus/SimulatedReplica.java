@@ -4,10 +4,12 @@ import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A replica that follows its group's history. While it leads, a {@link LeaderTerm} does the leader's work. */
 final class SimulatedReplica implements Replica {
@@ -33,6 +37,8 @@ final class SimulatedReplica implements Replica {
     final GroupHistory history;
     final SimulatedGroups groups;
 
+    final CopySpace space;
+    private final BooleanSupplier isPurgePaused;
     private final int group;
     private LeaderTerm leading;
     private String leader;
@@ -43,11 +49,14 @@ final class SimulatedReplica implements Replica {
     private long applied;
     private boolean isStopped;
     private boolean isFailed;
+    private boolean lacksRoom;
 
     SimulatedReplica(SimulatedConsensus member, Consensus.GroupSpec spec, ReplicaLog log) {
         process = member.process;
         address = member.address;
         groups = member.groups;
+        space = member.space;
+        isPurgePaused = member.isPurgePaused;
         group = spec.group();
         machine = spec.stateMachine();
         history = groups.history(group);
@@ -84,7 +93,7 @@ final class SimulatedReplica implements Replica {
                 beginToLead();
             }
         }
-        if (process.loop().chance(PURGES_PER_TICK)) {
+        if (process.loop().chance(PURGES_PER_TICK) && !isPurgePaused.getAsBoolean()) {
             log.purged = Math.max(log.purged, machine.flush().index());
         }
     }
@@ -146,6 +155,7 @@ final class SimulatedReplica implements Replica {
                     .toList();
             machine.arrived(new StateMachine.Arrival(term, log.last, commands, leaderCommitted));
             log.last = upTo;
+            lacksRoom = false;
         }
         commit(leaderCommitted);
         return true;
@@ -154,7 +164,7 @@ final class SimulatedReplica implements Replica {
     void importSnapshot(Path directory, long index) {
         if (index > log.last) {
             if (machine.applied().index() < index) {
-                if (!tryChange(() -> machine.importFrom(directory))) {
+                if (!tryReceive(directory) || !tryChange(() -> machine.importFrom(directory))) {
                     return;
                 }
                 process.loop().note("imported a snapshot of " + Replica.nameOf(group) + " at index " + index);
@@ -165,6 +175,26 @@ final class SimulatedReplica implements Replica {
             applied = index;
             committed = index;
         }
+    }
+
+    /** The download needs its space beside the present state. */
+    private boolean tryReceive(Path directory) {
+        long bytes = Stream.of(directory.toFile().listFiles())
+                .mapToLong(File::length)
+                .sum();
+        boolean fits = space == CopySpace.UNLIMITED
+                || new CopySpace(() -> space.freeBytes().getAsLong() - bytes, space.reserveBytes()).allowsMore();
+        lacksRoom = !fits && space.allowsReplacement();
+        return fits;
+    }
+
+    @Override
+    public boolean needsSpaceOfItsState() {
+        boolean needsSpace = lacksRoom && machine.applied().index() > 0;
+        if (needsSpace) {
+            process.loop().reach(Situation.STATE_IN_THE_WAY_OF_SNAPSHOT);
+        }
+        return needsSpace;
     }
 
     void commit(long index) {
@@ -184,7 +214,12 @@ final class SimulatedReplica implements Replica {
                 .filter(entry -> entry.command().length > 0)
                 .toList();
         List<byte[]> replies = new ArrayList<>();
-        if (!tryChange(() -> machine.applyAll(entries, (reply, offset) -> replies.add(reply)))) {
+        if (!tryChange(() -> machine.applyAll(entries, (reply, offset) -> {
+            if (reply == StateMachine.SKIPPED) {
+                history.erase(entries.get(offset).index());
+            }
+            replies.add(reply);
+        }))) {
             return;
         }
         applied = committed;

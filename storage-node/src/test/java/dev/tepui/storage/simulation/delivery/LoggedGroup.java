@@ -1,6 +1,7 @@
 package dev.tepui.storage.simulation.delivery;
 
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.memory.MemoryStore;
@@ -101,7 +102,7 @@ public final class LoggedGroup {
     public void sendSnapshot(Path parent) {
         try {
             Path directory = Files.createTempDirectory(parent, "snapshot");
-            leader.exportTo(directory);
+            WholeExport.write(leader, directory);
             behind.importFrom(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

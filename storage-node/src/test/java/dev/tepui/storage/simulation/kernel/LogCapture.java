@@ -58,7 +58,10 @@ final class LogCapture extends TurboFilter {
     }
 
     private static boolean isOfInjectedDamage(EventLoop loop, String format, Throwable causeOrNull) {
-        return Stream.of(Situation.FILE_DAMAGED, Situation.DIVERGENCE_FOUND).anyMatch(loop.situations()::containsKey)
-                && (format.startsWith("found damaged data") || Stages.unwrap(causeOrNull) instanceof DamageException);
+        return Stream.of(Situation.FILE_DAMAGED, Situation.READS_FAILED, Situation.DIVERGENCE_FOUND)
+                        .anyMatch(loop.situations()::containsKey)
+                && (format.startsWith("found damaged data")
+                        || format.startsWith("skipping a write")
+                        || Stages.unwrap(causeOrNull) instanceof DamageException);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StateMachine.Entry;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.IndexedTable;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -189,7 +190,7 @@ final class Cluster {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        StateMachine.Position exported = source.group(group).exportTo(snapshot);
+        StateMachine.Position exported = WholeExport.write(source.group(group), snapshot);
         GroupStateMachine machine = target.group(group) == null ? target.open(group) : target.group(group);
         try {
             assertThat(machine.importFrom(snapshot)).isEqualTo(exported);

@@ -1,6 +1,7 @@
 package dev.tepui.storage.simulation.replicas;
 
 import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
@@ -8,6 +9,7 @@ import dev.tepui.storage.group.store.WriteBatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * A store that simulates a crash just before or just after its n-th change. An import can also crash between two files.
@@ -70,8 +72,8 @@ final class FaultyStore implements Store {
     }
 
     @Override
-    public List<String> exportRanges(Snapshot view, List<Range> ranges, Path directory) {
-        return store.exportRanges(view, ranges, directory);
+    public SequencedMap<String, ExportedFile> exportRanges(Snapshot view, List<Range> ranges) {
+        return store.exportRanges(view, ranges);
     }
 
     @Override

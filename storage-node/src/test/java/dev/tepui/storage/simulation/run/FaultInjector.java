@@ -1,5 +1,6 @@
 package dev.tepui.storage.simulation.run;
 
+import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.simulation.cluster.PoolIntegrity;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.stream.Stream;
 
 /**
  * Causes the faults of a plan, and ends each of them again. They overlap, except where a pool need not survive that.
@@ -143,7 +145,12 @@ final class FaultInjector {
                 member.fillVolume(true);
                 yield () -> member.fillVolume(false);
             }
+            case NEARLY_FULL_VOLUMES -> {
+                member.pool().integrity().shrinkVolumes();
+                yield () -> {};
+            }
             case LOST_VOLUME -> loseVolume(member);
+            case READ_ERRORS -> failReads(member);
             case DAMAGED_READS -> corrupt(member, member.pool().integrity()::damage);
             case DIVERGED_REPLICA -> corrupt(member, this::diverge);
             case SUSPENSION_OF_ALL -> {
@@ -202,6 +209,30 @@ final class FaultInjector {
         fault.accept(member);
         return () -> {
             member.pool().integrity().awaitVerified();
+            isCorrupt = false;
+        };
+    }
+
+    /** The errors hit one, two or all members, some of which may be starting. Some outlast the verdict. */
+    private Runnable failReads(SimulatedMember first) {
+        if (isCorrupt) {
+            return () -> {};
+        }
+        isCorrupt = true;
+        PoolIntegrity integrity = first.pool().integrity();
+        List<SimulatedMember> members = Stream.concat(Stream.of(first), first.pool().members().stream())
+                .distinct()
+                .limit(loop.pick(List.of(1, 2, Integer.MAX_VALUE)))
+                .toList();
+        boolean isWholeStore = loop.chance(0.5);
+        members.forEach(member -> integrity.beginReadErrors(member, isWholeStore));
+        if (loop.chance(0.3)) {
+            crash(members).run();
+        }
+        return () -> {
+            loop.pause(loop.chance(0.3) ? Incident.PERSISTENT_MILLIS + 5_000 : 0);
+            members.forEach(integrity::endReadErrors);
+            integrity.awaitRepaired();
             isCorrupt = false;
         };
     }

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Withdraws the replicas of a member whose disk is stalled or slow. A leadership transfer would need that disk for a
- * vote, and JRaft's lock. So a withdrawn leader only stops sending, and the other voters elect another. Non-blocking.
+ * Withdraws the replicas that are stuck, or whose disk is stalled or slow. A leadership transfer would need that disk
+ * for a vote, and JRaft's lock. So a withdrawn leader only stops sending, and the other voters elect another.
+ * Non-blocking.
  */
 final class DiskFailover {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFailover.class);
@@ -60,7 +61,8 @@ final class DiskFailover {
         health = own;
         Map<Endpoint, DiskHealth> others = peers.poll(own.isHealthy() ? Set.of() : otherVoters());
         avoidsLeadership = others.values().stream().anyMatch(DiskHealth::isHealthy);
-        if (own.isHealthy() && withdrawn.isEmpty()) {
+        replicas.forEach(RaftReplica::pollProgress);
+        if (own.isHealthy() && withdrawn.isEmpty() && replicas.stream().noneMatch(DiskFailover::isStuck)) {
             policies.clear();
             return;
         }
@@ -96,8 +98,15 @@ final class DiskFailover {
                 .map(voter -> others.get(voter.getEndpoint()))
                 .filter(Objects::nonNull)
                 .toList();
-        return policies.computeIfAbsent(replica, absent -> new WithdrawalPolicy())
+        Participation byDisk = policies.computeIfAbsent(replica, absent -> new WithdrawalPolicy())
                 .poll(health, disks, voters.size(), replica.leader().isPresent());
+        // A stalled disk explains a stuck replica, and the policy knows whether the other voters are better off.
+        boolean cannotLead = isStuck(replica) && !health.isStalled() && voters.size() > 1;
+        return cannotLead && byDisk == Participation.FULL ? Participation.FOLLOWER : byDisk;
+    }
+
+    private static boolean isStuck(RaftReplica replica) {
+        return replica.progress().isStuck();
     }
 
     /** Returns the response to a poll of the disk or to a request that a withdrawn replica rejects; otherwise null. */

@@ -8,18 +8,13 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
-import dev.tepui.storage.task.Pacer;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 
 /** JRaft's local snapshot storage, except that snapshots for other replicas are exported on demand. */
 final class ExportingSnapshotStorage extends LocalSnapshotStorage {
     private static final AtomicLong EXPORTS = new AtomicLong();
-
-    /** The directory in which JRaft assembles a snapshot. */
-    private static final String INCOMING = "temp";
 
     private final JRaftStateMachine machine;
     private final Path exports;
@@ -34,14 +29,16 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
         this.machine = sources.machine();
         this.sources = sources;
         this.exports = exports;
-        this.incoming = directory.resolve(INCOMING).resolve(SavedPosition.STATE);
+        this.incoming = new SnapshotDirectory(directory).incoming().resolve(SavedPosition.STATE);
         this.raftOptions = raftOptions;
         this.endpoint = endpoint;
         setServerAddr(endpoint);
+        setSnapshotThrottle(sources.downloads());
     }
 
-    /** The state machine to export, the threads that write the export, and the pacers of transfers. */
-    record Sources(JRaftStateMachine machine, Executor storageThreads, Supplier<Pacer> pacers) {}
+    /** The state machine to export, the threads that write the export, and the limits of transfers. */
+    record Sources(
+            JRaftStateMachine machine, Executor storageThreads, SnapshotLimits limits, DownloadThrottle downloads) {}
 
     Endpoint endpoint() {
         return endpoint;
@@ -58,6 +55,7 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
 
     @Override
     public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
+        sources.downloads().beginDownload();
         SnapshotCopier copier = super.startToCopyFrom(uri, options);
         if (copier != null) {
             SnapshotWriteback.start(copier, incoming);

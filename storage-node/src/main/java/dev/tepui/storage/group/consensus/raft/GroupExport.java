@@ -10,130 +10,86 @@ import com.alipay.sofa.jraft.storage.io.FileReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.SnapshotFileReader;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
-import dev.tepui.storage.group.consensus.StateMachine;
+import com.alipay.sofa.jraft.util.Utils;
+import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.stream.Stream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Raft snapshot of a group's state, written to files for one follower and deleted afterwards.
+ * A Raft snapshot of a group's state for one follower. The log is not purged while it exists.
  *
- * <p>Writing takes time proportional to the group's size, but JRaft requests the snapshot under the lock that
- * heartbeats to that follower need. The export is therefore announced at once and written on another thread. A follower
- * that requests a file before the export is complete gets a retry response. Writing begins with the first request,
- * because a follower may reject the announcement, for example while it is still connecting to the leader.
+ * <ol>
+ *   <li>It is announced at once, because JRaft asks for it under the lock that heartbeats to the follower need.
+ *   <li>The follower's first request takes a snapshot of the store, and gets the list of files. The follower may also
+ *       reject the announcement, for example while it is still connecting to the leader.
+ *   <li>The first request for each file writes it on another thread, and deletes the previous one. A request that would
+ *       wait too long for that gets a retry response.
+ *   <li>It ends when the follower has imported the files, stops requesting them, or the volume has no room for it.
+ * </ol>
  */
 final class GroupExport implements FileReader {
     private static final Logger LOG = LoggerFactory.getLogger(GroupExport.class);
+    private static final String STATE_PREFIX = SavedPosition.STATE + "/";
 
-    private final JRaftStateMachine machine;
-    private final Executor storageThreads;
+    /** Well below the timeout of the request. */
+    private static final long WAIT_MILLIS = 2_000;
+
+    /** The slowest import that the leader waits for: 5 MB/s. */
+    private static final long IMPORT_BYTES_PER_MILLI = 5_000;
+
+    private final ExportingSnapshotStorage.Sources sources;
     private final Pacer pacer;
     private final Path directory;
     private final RaftOptions raftOptions;
-    private final SnapshotMeta meta;
+    private final SnapshotFileReader files;
+    private final LocalSnapshotMetaTable table;
     private final long readerId;
-    /** Null while the Raft snapshot is still being exported. */
-    private volatile SnapshotFileReader files;
+    private final AtomicLong sentBytes = new AtomicLong();
+    private volatile long progressMillis;
 
-    private boolean requested;
-    private boolean writing;
+    /** The files that have been requested, with the steps that write them. */
+    private final Map<String, CompletableFuture<Void>> steps = new HashMap<>();
+
+    /** Each step runs after the previous one. */
+    private CompletableFuture<Void> lastStep = CompletableFuture.completedFuture(null);
+
     private boolean closed;
+
+    /** Null until the first step has taken the snapshot. */
+    private volatile StateExport export;
 
     /** Announces the export. {@code meta} is that of the leader's own snapshot. */
     GroupExport(ExportingSnapshotStorage.Sources sources, Path directory, RaftOptions raftOptions, SnapshotMeta meta) {
-        this.machine = sources.machine();
-        this.storageThreads = sources.storageThreads();
-        this.meta = meta;
-        this.pacer = sources.pacers().get();
+        this.sources = sources;
+        this.pacer = sources.limits().pacers().get();
         this.directory = directory;
         this.raftOptions = raftOptions;
-        machine.exports().incrementAndGet();
+        table = new LocalSnapshotMetaTable(raftOptions);
+        table.setMeta(meta);
+        files = new SnapshotFileReader(directory.toString(), null);
+        files.setMetaTable(table);
+        progressMillis = Utils.monotonicMs();
         readerId = FileService.getInstance().addReader(this);
+        sources.machine().exports().add(this);
     }
 
     long readerId() {
         return readerId;
-    }
-
-    private void beginWritingOnce() {
-        synchronized (this) {
-            if (requested || closed) {
-                return;
-            }
-            requested = true;
-            writing = true;
-        }
-        try {
-            storageThreads.execute(this::run);
-        } catch (RuntimeException | Error e) {
-            fail(e);
-            finishedWriting();
-        }
-    }
-
-    private void run() {
-        try {
-            files = write();
-        } catch (IOException | RuntimeException | Error e) {
-            fail(e);
-        } finally {
-            finishedWriting();
-        }
-    }
-
-    /** The follower then gets "no such export" instead of a retry response and aborts, and the leader starts again. */
-    private void fail(Throwable e) {
-        LOG.error(
-                "cannot export a Raft snapshot; the follower will retry group={} directory={}",
-                machine.group(),
-                directory,
-                e);
-        FileService.getInstance().removeReader(readerId);
-    }
-
-    private SnapshotFileReader write() throws IOException {
-        Path state = Files.createDirectories(directory.resolve(SavedPosition.STATE));
-        StateMachine.Position position = machine.delegate().exportTo(state);
-        new SavedPosition(true, position).write(directory);
-        LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(raftOptions);
-        table.setMeta(meta);
-        for (String name : filesBelow(directory)) {
-            table.addFile(
-                    name,
-                    LocalFileMeta.newBuilder()
-                            .setSource(FileSource.FILE_SOURCE_LOCAL)
-                            .build());
-        }
-        LOG.info(
-                "exported a Raft snapshot group={} index={} term={} directory={}",
-                machine.group(),
-                position.index(),
-                position.term(),
-                directory);
-        SnapshotFileReader reader = new SnapshotFileReader(directory.toString(), null);
-        reader.setMetaTable(table);
-        return reader;
-    }
-
-    private static List<String> filesBelow(Path directory) throws IOException {
-        try (Stream<Path> walk = Files.walk(directory)) {
-            return walk.filter(Files::isRegularFile)
-                    .map(file -> directory.relativize(file).toString())
-                    .sorted()
-                    .toList();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
     }
 
     @Override
@@ -141,53 +97,117 @@ final class GroupExport implements FileReader {
         return directory.toString();
     }
 
+    /** Throws no IOException, because JRaft would stop the follower's replica for it. */
     @Override
     public int readFile(ByteBufferCollector buffer, String file, long offset, long maxCount)
-            throws IOException, RetryAgainException {
-        SnapshotFileReader reader = files;
-        if (reader == null) {
-            beginWritingOnce();
-            throw new RetryAgainException("the Raft snapshot is still being exported");
+            throws RetryAgainException {
+        try {
+            stepFor(file).get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+            // JRaft would grow the buffer in steps of 1 KiB and copy it each time.
+            buffer.setBuffer(ByteBuffer.allocate(Math.clamp(maxCount, 1, raftOptions.getMaxByteCountPerRpc())));
+            int read = files.readFile(buffer, file, offset, maxCount);
+            sentBytes.addAndGet(buffer.getBuffer().position());
+            // The follower requests one piece at a time.
+            pacer.paceBytes(buffer.getBuffer().position());
+            progressMillis = Utils.monotonicMs();
+            return read;
+        } catch (TimeoutException writing) {
+            progressMillis = Utils.monotonicMs();
+        } catch (ExecutionException | IOException | RuntimeException e) {
+            LOG.error(
+                    "cannot export a Raft snapshot; the follower will retry group={} directory={}",
+                    sources.machine().group(),
+                    directory,
+                    e instanceof ExecutionException ? e.getCause() : e);
+            close();
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
         }
-        // JRaft would grow the buffer in steps of 1 KiB and copy it each time.
-        buffer.setBuffer(ByteBuffer.allocate(Math.clamp(maxCount, 1, raftOptions.getMaxByteCountPerRpc())));
-        int read = reader.readFile(buffer, file, offset, maxCount);
-        // The follower requests one piece at a time.
-        pacer.paceBytes(buffer.getBuffer().position());
-        return read;
+        throw new RetryAgainException("the file of the Raft snapshot is not available");
     }
 
-    /** Withdraws the export. Its files are deleted once writing has ended. */
-    void close() {
-        FileService.getInstance().removeReader(readerId);
-        boolean delete;
-        synchronized (this) {
-            delete = !closed && !writing;
+    private synchronized CompletableFuture<Void> stepFor(String file) throws RetryAgainException {
+        if (closed) {
+            throw new RetryAgainException("the export has ended");
+        }
+        return steps.computeIfAbsent(file, first -> {
+            lastStep = lastStep.thenRunAsync(() -> write(file), sources.storageThreads());
+            return lastStep;
+        });
+    }
+
+    private void write(String file) {
+        try {
+            if (!sources.limits().space().allowsMore()) {
+                throw new OperationalException("the volume has too little free space; expand it");
+            }
+            if (export == null) {
+                begin();
+            }
+            if (file.startsWith(STATE_PREFIX)) {
+                export.stage(file.substring(STATE_PREFIX.length()), directory.resolve(SavedPosition.STATE));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void begin() throws IOException {
+        export = sources.machine().delegate().export();
+        Files.createDirectories(directory.resolve(SavedPosition.STATE));
+        new SavedPosition(true, export.position()).write(directory);
+        LocalFileMeta local = LocalFileMeta.newBuilder()
+                .setSource(FileSource.FILE_SOURCE_LOCAL)
+                .build();
+        table.addFile(SavedPosition.FILE, local);
+        export.names().forEach(name -> table.addFile(STATE_PREFIX + name, local));
+        LOG.info(
+                "exporting a Raft snapshot group={} index={} term={} files={}",
+                sources.machine().group(),
+                export.position().index(),
+                export.position().term(),
+                export.names().size());
+    }
+
+    /** Aborts the export if it makes no progress, or if what it pins leaves the volume no room. Non-blocking. */
+    void enforceLimits(long nowMillis) {
+        long idleMillis = nowMillis - progressMillis;
+        long importMillis = hasSentAll() ? sentBytes.get() / IMPORT_BYTES_PER_MILLI : 0;
+        boolean hasRoom = sources.limits().space().allowsMore();
+        if (idleMillis > StateExport.IDLE_MAX_MILLIS + importMillis || !hasRoom) {
+            LOG.warn(
+                    "aborting a Raft snapshot, so that the log can be purged group={} idleMillis={} hasFreeSpace={}",
+                    sources.machine().group(),
+                    idleMillis,
+                    hasRoom);
+            close();
+        }
+    }
+
+    private synchronized boolean hasSentAll() {
+        return export != null && export.names().stream().allMatch(name -> steps.containsKey(STATE_PREFIX + name));
+    }
+
+    /**
+     * Withdraws the export, so that a follower that requests more aborts, and the leader starts again. Non-blocking.
+     */
+    synchronized void close() {
+        if (!closed) {
             closed = true;
-        }
-        if (delete) {
-            delete();
-        }
-    }
-
-    private void finishedWriting() {
-        boolean delete;
-        synchronized (this) {
-            writing = false;
-            delete = closed;
-        }
-        if (delete) {
-            delete();
+            FileService.getInstance().removeReader(readerId);
+            sources.machine().exports().remove(this);
+            lastStep.whenCompleteAsync((ended, failure) -> delete(), sources.storageThreads());
         }
     }
 
     private void delete() {
         try {
+            if (export != null) {
+                export.close();
+            }
             DirectoryTrees.delete(directory);
         } catch (IOException | RuntimeException e) {
             LOG.warn("cannot delete an exported Raft snapshot; the next start deletes it directory={}", directory, e);
-        } finally {
-            machine.exports().decrementAndGet();
         }
     }
 }

@@ -9,8 +9,6 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.raft.LogStore.Part;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
-import dev.tepui.storage.group.store.StoreException;
-import dev.tepui.storage.group.store.rocksdb.RocksFiles;
 import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,16 +46,9 @@ record GroupLogCopy(RocksDB source, List<ColumnFamilyHandle> families, LogStore 
             target.write(group, last, batch -> GroupLogStorage.putFirstIndex(target, group, batch, kept));
             return tryCoverWithSnapshot(kept, last);
         } catch (RocksDBException e) {
-            requireDamage(e);
+            salvage.noteFailure(e);
             LOG.error("cannot read a group of the damaged Raft log group={} reason={}", group, e.getMessage());
             return false;
-        }
-    }
-
-    /** Another failure, such as a lack of memory, must not cost a replica. */
-    static void requireDamage(RocksDBException e) {
-        if (!RocksFiles.isDamage(e) && !String.valueOf(e.getMessage()).contains("Column family not found")) {
-            throw new StoreException("cannot read the Raft log: " + e.getMessage(), e);
         }
     }
 
@@ -128,7 +119,7 @@ record GroupLogCopy(RocksDB source, List<ColumnFamilyHandle> families, LogStore 
         try {
             return source.get(family, key);
         } catch (RocksDBException e) {
-            requireDamage(e);
+            salvage.noteFailure(e);
             return null;
         }
     }
@@ -147,9 +138,10 @@ record GroupLogCopy(RocksDB source, List<ColumnFamilyHandle> families, LogStore 
                 return true;
             }
         } catch (DamageException e) {
+            salvage.noteCause(e.damage().cause());
             LOG.warn("replacing a damaged Raft snapshot group={} reason={}", group, e.getMessage());
         }
-        StateMachine.Position applied = salvage.applied().apply(group);
+        StateMachine.Position applied = salvage.applied(group);
         SnapshotMeta members = membersAt(applied.index()).orElse(valid.orElse(null));
         if (members == null || applied.index() < kept - 1 || applied.index() > last) {
             return false;

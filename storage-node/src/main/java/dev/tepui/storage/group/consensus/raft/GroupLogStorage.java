@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.entity.codec.LogEntryEncoder;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.StoreException;
 import java.nio.ByteBuffer;
@@ -215,9 +216,21 @@ class GroupLogStorage implements LogStorage {
         return !hasWriteAheadFailed;
     }
 
-    /** Replaces existing entries while the replica is stopped. */
-    boolean tryOverwrite(List<LogEntry> entries) {
-        return tryPut("overwrite", UNCHANGED, entries);
+    /** Atomically and durably replaces committed entries with empty ones. */
+    void erase(List<StateMachine.Entry> entries) {
+        lastAppended = null;
+        if (!tryPut(
+                "erase",
+                UNCHANGED,
+                entries.stream().map(GroupLogStorage::emptied).toList())) {
+            throw new StoreException("cannot write the Raft log of " + Replica.nameOf(group), null, true);
+        }
+    }
+
+    private static LogEntry emptied(StateMachine.Entry entry) {
+        LogEntry empty = new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
+        empty.setId(new LogId(entry.index(), entry.term()));
+        return empty;
     }
 
     private boolean tryPut(String operation, long lastIndex, List<LogEntry> entries) {

@@ -17,6 +17,7 @@ import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
@@ -29,8 +30,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * group; fields that other threads read are volatile.
  */
 final class JRaftStateMachine extends StateMachineAdapter {
-    /** Receives leadership and membership changes, in order with applying. */
+    /** Receives events in order with applying. No method may take the group's lock, see {@link ApplyQueue}. */
     interface Listener {
         /** This replica leads {@code term}, and an entry of that term is committed. */
         void onLead(long term);
@@ -55,6 +58,9 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
         /** This configuration is committed. Called after each election and each membership change. */
         void onMembers(Configuration members);
+
+        /** See {@link StateMachine#SKIPPED}. Blocks, and throws if the entry is not erased. */
+        void onSkipped(StateMachine.Entry entry);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(JRaftStateMachine.class);
@@ -75,7 +81,11 @@ final class JRaftStateMachine extends StateMachineAdapter {
     private final Listener listener;
     private final QuorumWaits waits = new QuorumWaits();
     /** Exports being written or sent: while there is one, the log must not be purged. */
-    private final AtomicInteger exports = new AtomicInteger();
+    private final Set<GroupExport> exports = ConcurrentHashMap.newKeySet();
+
+    private final ApplyWatch watch = new ApplyWatch();
+    private volatile long batches;
+    private volatile boolean isImporting;
 
     private volatile long appliedSinceSave;
     private volatile long bytesSinceSave;
@@ -106,7 +116,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
         return delegate;
     }
 
-    AtomicInteger exports() {
+    Set<GroupExport> exports() {
         return exports;
     }
 
@@ -152,6 +162,18 @@ final class JRaftStateMachine extends StateMachineAdapter {
         if (!apply(entries, Collections.nCopies(entries.size(), null))) {
             throw new OperationalException("cannot apply committed entries: " + failure);
         }
+    }
+
+    /** Polls the progress of this machine's replica. One thread at a time, every {@link DiskAssessment#POLL_MILLIS}. */
+    Replica.Progress pollProgress(NodeImpl replica) {
+        long applied = JRaftFields.applier(replica).getLastAppliedIndex();
+        LeaderCommit heard = leaderCommit;
+        boolean isBehind = heard != null
+                && heard.index() > applied
+                && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heard.atNanos())
+                        < replica.getOptions().getElectionTimeoutMs();
+        return watch.poll(
+                applied + batches, !isImporting && !new ApplyQueue(replica).isEmpty(), isImporting || isBehind);
     }
 
     /** Why this replica stopped, or null. */
@@ -260,12 +282,16 @@ final class JRaftStateMachine extends StateMachineAdapter {
         waits.beginBatch(System.nanoTime());
         try {
             delegate.applyAll(entries, (reply, offset) -> {
+                if (reply == StateMachine.SKIPPED) {
+                    listener.onSkipped(entries.get(offset));
+                }
                 if (waiting.get(offset) instanceof Proposal proposal) {
                     long index = entries.get(offset).index();
                     proposal.applied(index, reply, waits.nanosOf(index));
                 }
             });
             waits.endBatch(delegate.applied().index(), System.nanoTime());
+            batches++;
         } catch (RuntimeException | Error e) {
             LOG.error(
                     "cannot apply Raft log entries; stopping the replica group={} firstIndex={}",
@@ -297,7 +323,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
      */
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        if (exports.get() > 0) {
+        if (!exports.isEmpty()) {
             done.run(new Status(RaftError.EBUSY, "a Raft snapshot of this group is being sent"));
             return;
         }
@@ -362,11 +388,14 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     /** Without the damaged files, the next start finds that the replica lacks its state, and requests it again. */
     private void importOrDelete(Path state) throws IOException {
+        isImporting = true;
         try {
             delegate.importFrom(state);
         } catch (DamageException | IllegalArgumentException e) {
             DirectoryTrees.delete(state);
             throw e;
+        } finally {
+            isImporting = false;
         }
     }
 

@@ -114,7 +114,7 @@ final class LogInspection {
     }
 
     private Content read(WALRecoveryMode mode) throws RocksDBException {
-        if (!Files.exists(directory.resolve("CURRENT"))) {
+        if (Files.notExists(directory.resolve("CURRENT"))) {
             return new Content(0, Map.of());
         }
         List<ColumnFamilyDescriptor> families = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import com.alipay.sofa.jraft.util.Utils;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.Collection;
 import java.util.concurrent.Executors;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * whole store, so groups at half the threshold purge too, and the purged entries of all groups are dropped in one step.
  * It has its own timer because it blocks on disk I/O and because {@code PeriodicTask} belongs to a higher layer.
  */
-final class LogPurge implements AutoCloseable {
+public final class LogPurge implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogPurge.class);
 
     /** A smaller log is not worth purging early. */
@@ -34,6 +35,7 @@ final class LogPurge implements AutoCloseable {
             Thread.ofPlatform().daemon().name("raft-purge").factory());
 
     private volatile BooleanSupplier diskIsLow = () -> false;
+    private volatile BooleanSupplier isPaused = () -> false;
 
     LogPurge(RaftSettings settings, LogStore store, Collection<RaftReplica> replicas, IntConsumer onSnapshot) {
         this.onSnapshot = onSnapshot;
@@ -46,17 +48,28 @@ final class LogPurge implements AutoCloseable {
         timer.scheduleWithFixedDelay(() -> monitor.run(this::run), interval, interval, TimeUnit.MILLISECONDS);
     }
 
-    TaskMonitor monitor() {
+    public TaskMonitor monitor() {
         return monitor;
     }
 
-    void purgeEarlyWhile(BooleanSupplier condition) {
+    /** Purges without waiting for the usual thresholds while the disk is almost full. */
+    public void purgeEarlyWhile(BooleanSupplier condition) {
         diskIsLow = condition;
     }
 
+    /** Purges nothing while the store may be exchanged for an older one, which then needs the log. */
+    public void pauseWhile(BooleanSupplier condition) {
+        isPaused = condition;
+    }
+
     private void run() {
+        replicas.forEach(
+                replica -> replica.machine().exports().forEach(export -> export.enforceLimits(Utils.monotonicMs())));
         // Drop the entries purged by the previous run.
         store.dropPurged();
+        if (isPaused.getAsBoolean()) {
+            return;
+        }
         if (replicas.stream().anyMatch(replica -> isDue(replica, 1))) {
             replicas.stream().filter(replica -> isDue(replica, 2)).forEach(this::purge);
         } else if (diskIsLow.getAsBoolean() && logBytes() >= EARLY_PURGE_MIN_BYTES) {

@@ -70,11 +70,9 @@ final class LogReplay {
         return log.getLastLogIndex();
     }
 
-    /** Replaces existing entries atomically. */
-    void overwrite(List<LogEntry> entries) {
-        if (!log.tryOverwrite(entries)) {
-            throw new StoreException("cannot write the Raft log of " + Replica.nameOf(group), null);
-        }
+    /** See {@link GroupLogStorage#erase}. */
+    void erase(List<StateMachine.Entry> entries) {
+        log.erase(entries);
     }
 
     private LogEntry entry(long index) {

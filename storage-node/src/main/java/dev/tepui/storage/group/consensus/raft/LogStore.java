@@ -273,12 +273,14 @@ final class LogStore implements AutoCloseable {
         } catch (StoreException undecryptable) {
             problem = undecryptable.getMessage();
         }
-        report(directory, finder, "cannot read an entry of " + Replica.nameOf(group(key)) + ": " + problem);
+        report(
+                new Damage(Damage.Extent.LOG, finder, directory),
+                "cannot read an entry of " + Replica.nameOf(group(key)) + ": " + problem);
         return null;
     }
 
-    void report(Path file, Damage.Finder finder, String reason) {
-        reports.report(new Damage(Damage.Extent.LOG, finder, file), reason);
+    void report(Damage damage, String reason) {
+        reports.report(damage, reason);
     }
 
     Path directory() {
@@ -306,9 +308,8 @@ final class LogStore implements AutoCloseable {
         } catch (RocksDBException e) {
             failure = new StoreException(
                     "the Raft log in " + directory + " failed: " + e.getMessage(), e, RocksFiles.isFull(e));
-            if (RocksFiles.isDamage(e)) {
-                report(RocksFiles.fileOf(e, directory), Damage.Finder.REPLICATION, e.getMessage());
-            }
+            RocksFiles.damageOf(e, directory, Damage.Extent.LOG, Damage.Finder.REPLICATION)
+                    .ifPresent(damage -> report(damage, e.getMessage()));
             throw failure;
         } catch (IOException e) {
             failure = new StoreException("the Raft log in " + directory + " failed: " + FailureText.of(e), e, true);

@@ -1,14 +1,16 @@
 package dev.tepui.storage.group.consensus.raft;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Damage.Finder;
 import dev.tepui.storage.group.store.DamageException;
-import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.rocksdb.RocksFiles;
 import dev.tepui.storage.task.Pacer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.rocksdb.FlushOptions;
@@ -18,7 +20,6 @@ import org.rocksdb.RocksIterator;
 
 /** Checks the files of the Raft log and of the running replicas' snapshots. */
 record LogVerification(LogStore store, RaftSettings settings, Set<Integer> running) implements VerifiableFiles {
-
     private static final int STEP_BYTES = 256 << 10;
 
     @Override
@@ -33,33 +34,20 @@ record LogVerification(LogStore store, RaftSettings settings, Set<Integer> runni
     @Override
     public void verify(Path file, Pacer pacer) {
         if (RocksFiles.isTable(file)) {
-            verifyTable(file, pacer);
+            report(() -> checkTable(file, pacer));
             return;
         }
         running.forEach(this::verifySnapshot);
-        check(db -> {
-            // The write-ahead log cannot be read while it is open. A flush makes it obsolete.
+        // The write-ahead log cannot be read while it is open. A flush makes it obsolete.
+        store.call(db -> {
             try (FlushOptions options = new FlushOptions().setWaitForFlush(true)) {
                 db.flush(
                         options,
                         Stream.of(LogStore.Part.values()).map(store::family).toList());
             }
-            RocksFiles.verifyManifest(db, file);
             return null;
         });
-        for (byte[] key = verifyEntries(new byte[0]); key != null; key = verifyEntries(key)) {
-            pacer.paceBytes(STEP_BYTES);
-        }
-    }
-
-    private void verifyTable(Path file, Pacer pacer) {
-        try {
-            RocksFiles.verifyTable(file, pacer);
-        } catch (RocksDBException e) {
-            if (store.call(RocksFiles::tables).containsKey(file)) {
-                report(file, e);
-            }
-        }
+        report(() -> checkEntries(pacer));
     }
 
     /** Also gives a new snapshot its checksum. */
@@ -68,13 +56,57 @@ record LogVerification(LogStore store, RaftSettings settings, Set<Integer> runni
             new SnapshotDirectory(settings.snapshots(group)).verify(Finder.SCRUB);
         } catch (DamageException e) {
             if (running.contains(group)) {
-                store.report(e.damage().file(), Finder.SCRUB, e.getMessage());
+                store.report(e.damage(), e.getMessage());
             }
         }
     }
 
-    /** Reads one step of entries from their blob files. Returns the next key, or null at the end or after damage. */
-    private byte[] verifyEntries(byte[] from) {
+    private void report(Runnable check) {
+        try {
+            check.run();
+        } catch (DamageException e) {
+            store.report(e.damage(), e.getMessage());
+        }
+    }
+
+    /** See {@link Consensus#recheck}. */
+    Optional<Damage> recheck(Damage damage) {
+        try {
+            if (!damage.file().toAbsolutePath().startsWith(store.directory())) {
+                new SnapshotDirectory(damage.file().getParent()).verify(damage.finder());
+            } else if (RocksFiles.isTable(damage.file())) {
+                checkTable(damage.file(), Pacer.NONE);
+            } else {
+                checkEntries(Pacer.NONE);
+            }
+            return Optional.empty();
+        } catch (DamageException e) {
+            return Optional.of(damage.withCause(e.damage().cause()));
+        }
+    }
+
+    private void checkTable(Path file, Pacer pacer) {
+        Optional<RocksDBException> failure = RocksFiles.failureOf(() -> RocksFiles.verifyTable(file, pacer));
+        if (failure.isPresent() && store.call(RocksFiles::tables).containsKey(file)) {
+            RocksDBException e = failure.get();
+            Damage.Cause cause = RocksFiles.causeOf(e).orElseThrow(() -> RocksFiles.ofVerifying(file, e));
+            throw new DamageException(
+                    new Damage(Damage.Extent.LOG, Finder.SCRUB, file).withCause(cause), e.getMessage(), e);
+        }
+    }
+
+    private void checkEntries(Pacer pacer) {
+        check(db -> {
+            RocksFiles.verifyManifest(db, store.directory());
+            return null;
+        });
+        for (byte[] key = checkEntriesFrom(new byte[0]); key != null; key = checkEntriesFrom(key)) {
+            pacer.paceBytes(STEP_BYTES);
+        }
+    }
+
+    /** Reads one step of entries from their blob files. Returns the next key, or null at the end. */
+    private byte[] checkEntriesFrom(byte[] from) {
         return check(db -> {
             try (ReadOptions once = new ReadOptions().setFillCache(false);
                     RocksIterator entries = db.newIterator(store.family(LogStore.Part.ENTRIES), once)) {
@@ -83,7 +115,10 @@ record LogVerification(LogStore store, RaftSettings settings, Set<Integer> runni
                     byte[] value = entries.value();
                     bytes += value.length;
                     if (store.decode(entries.key(), value, Finder.SCRUB) == null) {
-                        return null;
+                        throw new DamageException(
+                                new Damage(Damage.Extent.LOG, Finder.SCRUB, store.directory()),
+                                "an entry is damaged",
+                                null);
                     }
                 }
                 entries.status();
@@ -97,16 +132,10 @@ record LogVerification(LogStore store, RaftSettings settings, Set<Integer> runni
             try {
                 return check.run(db);
             } catch (RocksDBException e) {
-                report(RocksFiles.fileOf(e, store.directory()), e);
-                return null;
+                Damage damage = RocksFiles.damageOf(e, store.directory(), Damage.Extent.LOG, Finder.SCRUB)
+                        .orElseThrow(() -> RocksFiles.ofVerifying(store.directory(), e));
+                throw new DamageException(damage, e.getMessage(), e);
             }
         });
-    }
-
-    private void report(Path file, RocksDBException e) {
-        if (!RocksFiles.isDamage(e)) {
-            throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
-        }
-        store.report(file, Finder.SCRUB, e.getMessage());
     }
 }

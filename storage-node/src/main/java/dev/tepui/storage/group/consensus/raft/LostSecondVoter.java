@@ -15,7 +15,7 @@ final class LostSecondVoter {
 
     /** Called when a replica has lost its quorum in the given term. */
     static void allowElections(NodeImpl started, long term) {
-        if (started.getCurrentConf().size() != 2) {
+        if (JRaftFields.configuration(started).getConf().size() != 2) {
             return;
         }
         String self = started.getNodeId().getPeerId().toString();

@@ -11,12 +11,11 @@ import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.DirectoryTrees;
-import dev.tepui.storage.task.Pacer;
-import dev.tepui.storage.task.TaskMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -75,7 +72,7 @@ public final class RaftConsensus implements Consensus {
     private final HeartbeatSender heartbeats;
     private final RaftRecovery recovery;
     private final DiskFailover diskFailover;
-    private volatile Supplier<Pacer> pacers = () -> Pacer.NONE;
+    private volatile SnapshotLimits snapshotLimits = SnapshotLimits.NONE;
     private boolean closed;
 
     /**
@@ -171,6 +168,11 @@ public final class RaftConsensus implements Consensus {
         return verification;
     }
 
+    @Override
+    public Optional<Damage> recheck(Damage damage) {
+        return verification.recheck(damage);
+    }
+
     private Path exports() {
         return settings.directory().resolve("export");
     }
@@ -219,8 +221,10 @@ public final class RaftConsensus implements Consensus {
         PeerId self = new PeerId(port.endpoint(), identity);
         ClosureExecutor.register(PeerIds.groupName(spec.group()));
         NodeImpl node = new NodeImpl(PeerIds.groupName(spec.group()), self);
-        replica.attach(node, machine, commitLatency);
-        if (!initialize(node, options(spec, replica))) {
+        ExportingSnapshotStorage.Sources sources = new ExportingSnapshotStorage.Sources(
+                machine, storageThreads, snapshotLimits, new DownloadThrottle(snapshotLimits.space()));
+        replica.attach(node, sources, commitLatency);
+        if (!initialize(node, options(spec, replica, sources))) {
             node.shutdown();
             StoreException rejected = store.failure();
             String reason = rejected != null ? rejected.getMessage() : machine.failure();
@@ -271,14 +275,13 @@ public final class RaftConsensus implements Consensus {
         }
     }
 
-    private NodeOptions options(GroupSpec spec, RaftReplica replica) {
+    private NodeOptions options(GroupSpec spec, RaftReplica replica, ExportingSnapshotStorage.Sources sources) {
         NodeOptions options = JRaftOptions.node(settings);
         if (replica.identity() == PeerIds.BOOTSTRAPPER) {
             options.setInitialConf(PeerIds.bootstrappers(spec.voters(), spec.learners()));
         }
         options.setFsm(replica.machine());
-        ExportingSnapshotStorage.Sources sources =
-                new ExportingSnapshotStorage.Sources(replica.machine(), storageThreads, () -> pacers.get());
+
         PromptRpcClient.Peers peers = new PromptRpcClient.Peers(connector, replica.followers(), replica::participation);
         options.setServiceFactory(new GroupServices(logs, store, peers, exports(), sources));
         options.setLogUri("shared");
@@ -295,6 +298,7 @@ public final class RaftConsensus implements Consensus {
         }
         if (replica != null) {
             replica.stop();
+            new SnapshotDirectory(settings.snapshots(group)).deleteIncoming();
         }
     }
 
@@ -329,14 +333,14 @@ public final class RaftConsensus implements Consensus {
         return List.copyOf(replicas.values());
     }
 
-    /** Purges the Raft log without waiting for its usual thresholds while the disk is almost full. */
-    public void purgeEarlyWhile(BooleanSupplier diskIsLow) {
-        purge.purgeEarlyWhile(diskIsLow);
+    /** Returns the task that purges the Raft log. */
+    public LogPurge purge() {
+        return purge;
     }
 
-    /** Paces the transfer of each later Raft snapshot with a pacer from the supplier. */
-    public void paceSnapshots(Supplier<Pacer> snapshotPacers) {
-        pacers = snapshotPacers;
+    /** Limits the Raft snapshots of the replicas that start later. */
+    public void limitSnapshots(SnapshotLimits limits) {
+        snapshotLimits = limits;
     }
 
     /** Starts monitoring the disk, which also holds the store's database. The caller closes the monitor. */
@@ -352,11 +356,6 @@ public final class RaftConsensus implements Consensus {
     @Override
     public boolean avoidsLeadership() {
         return diskFailover.avoidsLeadership();
-    }
-
-    /** The health of the task that purges the Raft log. */
-    public TaskMonitor purgeMonitor() {
-        return purge.monitor();
     }
 
     @Override

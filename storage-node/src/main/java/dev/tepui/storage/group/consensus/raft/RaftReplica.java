@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.NotLeaderException;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.task.OperationalException;
 import java.nio.ByteBuffer;
@@ -59,7 +60,9 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     private volatile long term;
     private volatile boolean stopped;
     private volatile long leaderSinceNanos = System.nanoTime();
+    private volatile Progress progress = Progress.NORMAL;
     private JRaftStateMachine machine;
+    private DownloadThrottle downloads;
     private LatencyHistogram commitLatency;
 
     RaftReplica(
@@ -72,11 +75,12 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     }
 
     /** Called once, before the replica is published. Callbacks may already have arrived. */
-    void attach(NodeImpl startedNode, JRaftStateMachine startedMachine, LatencyHistogram commits) {
+    void attach(NodeImpl startedNode, ExportingSnapshotStorage.Sources sources, LatencyHistogram commits) {
+        downloads = sources.downloads();
         commitLatency = commits;
         lease = new LeaderLease(startedNode, suspendDetector, settings.electionTimeoutMs());
         node = startedNode;
-        machine = startedMachine;
+        machine = sources.machine();
         membership = new MembershipChanges(this, messenger, settings.electionTimeoutMs());
     }
 
@@ -112,6 +116,25 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     @Override
     public boolean isWithdrawn() {
         return participation != Participation.FULL;
+    }
+
+    /** See {@link JRaftStateMachine#pollProgress}. */
+    void pollProgress() {
+        Progress before = progress;
+        progress = machine.pollProgress(node);
+        if (progress.isStuck() && !before.isStuck()) {
+            LOG.warn("a replica has stopped applying its log; check the volume group={}", group);
+        }
+    }
+
+    @Override
+    public Progress progress() {
+        return progress;
+    }
+
+    @Override
+    public boolean needsSpaceOfItsState() {
+        return downloads.hasUsedUpRoom() && machine.delegate().applied().index() > 0;
     }
 
     int identity() {
@@ -405,7 +428,12 @@ final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         leadTerm = 0;
         leadershipTransfers.forEach(transferLeadership -> transferLeadership.complete(null));
         // After a restart, nothing may be committed for a long time.
-        onMembers(node.getCurrentConf());
+        onMembers(configuration());
+    }
+
+    @Override
+    public void onSkipped(StateMachine.Entry entry) {
+        ((GroupLogStorage) GroupServices.of(node).log()).erase(List.of(entry));
     }
 
     /**

@@ -1,8 +1,5 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
-import com.alipay.sofa.jraft.entity.LogEntry;
-import com.alipay.sofa.jraft.entity.LogId;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StoppedLog;
 import dev.tepui.storage.group.store.FailureText;
@@ -57,23 +54,16 @@ record RaftStoppedLog(LogReplay log, Path snapshots) implements StoppedLog {
 
     @Override
     public int erase(long fromIndex, Predicate<byte[]> commands) {
-        List<LogEntry> empty = new ArrayList<>();
+        List<StateMachine.Entry> matching = new ArrayList<>();
         log.replay(
                 fromIndex - 1,
                 lastIndex(),
                 batch -> batch.stream()
                         .filter(entry -> commands.test(entry.command()))
-                        .map(RaftStoppedLog::emptied)
-                        .forEach(empty::add));
-        if (!empty.isEmpty()) {
-            log.overwrite(empty);
+                        .forEach(matching::add));
+        if (!matching.isEmpty()) {
+            log.erase(matching);
         }
-        return empty.size();
-    }
-
-    private static LogEntry emptied(StateMachine.Entry entry) {
-        LogEntry empty = new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
-        empty.setId(new LogId(entry.index(), entry.term()));
-        return empty;
+        return matching.size();
     }
 }

@@ -11,13 +11,14 @@ import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,13 +31,29 @@ record SnapshotDirectory(Path root) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
 
+    /** The directory in which JRaft assembles a snapshot. */
+    Path incoming() {
+        return root.resolve("temp");
+    }
+
+    /** JRaft leaves an interrupted download behind until the replica starts again. */
+    void deleteIncoming() {
+        try {
+            DirectoryTrees.delete(incoming());
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("cannot delete a partial Raft snapshot directory={} reason={}", incoming(), FailureText.of(e));
+        }
+    }
+
     /** Returns the directory of the latest snapshot, if there is one. */
     Optional<Path> latest() {
-        String[] names = root.toFile().list((parent, name) -> name.startsWith(Snapshot.JRAFT_SNAPSHOT_PREFIX));
-        return Stream.ofNullable(names)
-                .flatMap(Stream::of)
-                .map(root::resolve)
-                .max(Comparator.comparingLong(SnapshotDirectory::indexOf));
+        try {
+            return DirectoryTrees.list(root).stream()
+                    .filter(child -> child.getFileName().toString().startsWith(Snapshot.JRAFT_SNAPSHOT_PREFIX))
+                    .max(Comparator.comparingLong(SnapshotDirectory::indexOf));
+        } catch (IOException e) {
+            throw new StoreException("cannot list " + root + ": " + FailureText.of(e), e);
+        }
     }
 
     private static long indexOf(Path snapshot) {
@@ -53,11 +70,10 @@ record SnapshotDirectory(Path root) {
                 // A purge has replaced it meanwhile.
                 return verify(finder);
             }
-            if (!DamageException.indicatesDamage(e)) {
-                throw new StoreException("cannot read " + latest.get() + ": " + FailureText.of(e), e);
-            }
+            Damage.Cause cause = Damage.Cause.of(e)
+                    .orElseThrow(() -> new StoreException("cannot read " + latest.get() + ": " + FailureText.of(e), e));
             throw new DamageException(
-                    new Damage(Damage.Extent.LOG, finder, latest.get()),
+                    new Damage(Damage.Extent.LOG, finder, latest.get()).withCause(cause),
                     "the Raft snapshot in " + latest.get() + " is damaged: " + FailureText.of(e),
                     e);
         }
@@ -70,8 +86,12 @@ record SnapshotDirectory(Path root) {
         crc.update(Files.readAllBytes(snapshot.resolve(SavedPosition.FILE)));
         compareOrRecord(snapshot.resolve("checksum"), (int) crc.getValue());
         SavedPosition.read(snapshot);
+        // JRaft reports every failure as false. The checksum has just shown that the content is right.
         LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
-        if (!table.loadFromFile(metadata.toString()) || table.getMeta().getLastIncludedIndex() != indexOf(snapshot)) {
+        if (!table.loadFromFile(metadata.toString())) {
+            throw new IOException(Damage.Cause.READ_ERROR_TEXT);
+        }
+        if (table.getMeta().getLastIncludedIndex() != indexOf(snapshot)) {
             throw new IOException("the metadata is invalid");
         }
         return table.getMeta();

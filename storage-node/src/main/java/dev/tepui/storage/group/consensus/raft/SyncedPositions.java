@@ -87,7 +87,7 @@ final class SyncedPositions implements AutoCloseable {
     private SyncedPositions(Path path, UUID boot) throws IOException {
         this.path = path;
         this.boot = boot;
-        ByteBuffer content = Files.exists(path) ? ByteBuffer.wrap(Files.readAllBytes(path)) : ByteBuffer.allocate(0);
+        ByteBuffer content = ByteBuffer.wrap(Files.notExists(path) ? new byte[0] : Files.readAllBytes(path));
         read(content);
         file = new RandomAccessFile(path.toFile(), "rw");
     }

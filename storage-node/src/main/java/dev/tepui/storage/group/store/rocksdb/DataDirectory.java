@@ -44,7 +44,7 @@ record DataDirectory(Path root) {
     /** Creates or checks the directory. */
     void prepare() {
         try {
-            if (Files.exists(format())) {
+            if (!Files.notExists(format())) {
                 String found = Files.readString(format());
                 if (!found.matches("tepui-store \\d+\n")) {
                     throw damaged(format() + " is damaged", null);

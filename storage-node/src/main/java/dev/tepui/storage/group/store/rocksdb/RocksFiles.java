@@ -2,11 +2,16 @@ package dev.tepui.storage.group.store.rocksdb;
 
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.Pacer;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,8 +29,11 @@ public final class RocksFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(RocksFiles.class);
     private static final Pattern FILE = Pattern.compile("\\d+\\.(sst|blob|log)|MANIFEST-\\d+|CURRENT");
-    private static final Pattern UNREADABLE =
-            Pattern.compile("No such file or directory|does not exist|read.*Input/output error");
+    private static final Pattern MISSING = Pattern.compile("No such file or directory|does not exist");
+
+    /** Not "while appending", "while fsync" or "while open a file for appending". */
+    private static final Pattern READ_ERROR = Pattern.compile("(?i)while [^/]*read.*" + Damage.Cause.READ_ERROR_TEXT);
+
     private static final int PACED_STEP_BYTES = 1 << 20;
 
     private RocksFiles() {}
@@ -36,16 +44,27 @@ public final class RocksFiles {
         return code || String.valueOf(e.getMessage()).contains("No space left on device");
     }
 
-    /** Whether a file is corrupt, missing or unreadable, as opposed to a lack of space, memory or permissions. */
-    public static boolean isDamage(RocksDBException e) {
+    /** Empty if the failure is not about a file's content, such as a failed write or a lack of descriptors. */
+    public static Optional<Damage.Cause> causeOf(RocksDBException e) {
         String message = String.valueOf(e.getMessage());
+        if (READ_ERROR.matcher(message).find()) {
+            return Optional.of(Damage.Cause.READ_ERROR);
+        }
         boolean isCorruption = e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
         // While it opens a database, RocksDB wraps every I/O error in a corruption.
-        return UNREADABLE.matcher(message).find() || isCorruption && !isFull(e) && !message.contains("IO error");
+        return MISSING.matcher(message).find() || isCorruption && !isFull(e) && !message.contains("IO error")
+                ? Optional.of(Damage.Cause.CORRUPTION)
+                : Optional.empty();
+    }
+
+    /** Returns the damage that a failure of a database shows, if any. */
+    public static Optional<Damage> damageOf(
+            RocksDBException e, Path directory, Damage.Extent extent, Damage.Finder finder) {
+        return causeOf(e).map(cause -> new Damage(extent, finder, fileOf(e, directory)).withCause(cause));
     }
 
     /** Returns the file that a failure names, or else the directory. */
-    public static Path fileOf(RocksDBException e, Path directory) {
+    private static Path fileOf(RocksDBException e, Path directory) {
         Matcher name = FILE.matcher(String.valueOf(e.getMessage()).replace(directory.toString(), ""));
         return name.find() ? directory.resolve(name.group()) : directory;
     }
@@ -56,12 +75,32 @@ public final class RocksFiles {
         if (isFull(e)) {
             return new StoreException(what + ". The disk is full: free up space or expand the volume.", e, true);
         }
-        return isDamage(e)
-                ? new DamageException(
-                        new Damage(extent, Damage.Finder.STARTUP, fileOf(e, directory)),
-                        what + ". The files are damaged. Nothing was changed.",
-                        e)
-                : new StoreException(what + ". Nothing was changed.", e);
+        return damageOf(e, directory, extent, Damage.Finder.STARTUP)
+                .<StoreException>map(damage -> new DamageException(
+                        damage,
+                        what + (damage.isReadError() ? "" : ". The files are damaged") + ". Nothing was changed.",
+                        e))
+                .orElseGet(() -> new StoreException(what + ". Nothing was changed.", e));
+    }
+
+    /** Returns the exception for a check that has failed without showing damage. */
+    public static StoreException ofVerifying(Path file, RocksDBException e) {
+        return new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
+    }
+
+    /** A check of files. */
+    public interface Check {
+        void run() throws RocksDBException;
+    }
+
+    /** Runs a check, and returns its failure, if any. */
+    public static Optional<RocksDBException> failureOf(Check check) {
+        try {
+            check.run();
+            return Optional.empty();
+        } catch (RocksDBException e) {
+            return Optional.of(e);
+        }
     }
 
     public static boolean isTable(Path file) {
@@ -70,9 +109,14 @@ public final class RocksFiles {
 
     /** Prevents RocksDB from creating a new database over one that has lost the pointer to its manifest. */
     public static void checkNotOrphaned(Path directory) throws RocksDBException {
-        String[] data = directory.toFile().list((parent, name) -> name.matches("\\d+\\.(sst|log)"));
-        if (data != null && data.length > 0 && Files.notExists(directory.resolve("CURRENT"))) {
-            throw corruption("CURRENT is missing");
+        try {
+            if (Files.notExists(directory.resolve("CURRENT"))
+                    && DirectoryTrees.list(directory).stream()
+                            .anyMatch(file -> file.getFileName().toString().matches("\\d+\\.(sst|log)"))) {
+                throw corruption("CURRENT is missing");
+            }
+        } catch (IOException e) {
+            throw new RocksDBException(FailureText.of(e));
         }
     }
 
@@ -94,7 +138,7 @@ public final class RocksFiles {
         try {
             verifyTable(file, true);
         } catch (RocksDBException e) {
-            if (isDamage(e)) {
+            if (causeOf(e).isPresent()) {
                 throw e;
             }
             LOG.debug("cannot read a file with direct I/O file={}", file, e);
@@ -121,16 +165,28 @@ public final class RocksFiles {
         try (Options options = new Options()) {
             RocksDB.LiveFiles live = database.getLiveFiles(false);
             for (String name : live.files) {
-                long bytes = Path.of(directory.toString(), name).toFile().length();
-                if (!name.contains("OPTIONS") && bytes < (name.contains("MANIFEST") ? live.manifestFileSize : 1)) {
+                long bytesMin = name.contains("MANIFEST") ? live.manifestFileSize : 1;
+                if (!name.contains("OPTIONS") && sizeOf(Path.of(directory.toString(), name)) < bytesMin) {
                     throw corruption(name + " is missing or truncated");
                 }
             }
             if (RocksDB.listColumnFamilies(options, directory.toString()).isEmpty()) {
-                throw corruption("the manifest that CURRENT names is unreadable");
+                // The listing hides its failure, which opening reports.
+                RocksDB.openReadOnly(options, directory.toString()).close();
             }
         } finally {
             database.enableFileDeletions();
+        }
+    }
+
+    /** Returns 0 for a missing file. */
+    private static long sizeOf(Path file) throws RocksDBException {
+        try {
+            return Files.size(file);
+        } catch (NoSuchFileException missing) {
+            return 0;
+        } catch (IOException e) {
+            throw new RocksDBException(FailureText.of(e));
         }
     }
 

@@ -44,6 +44,12 @@ final class RocksSnapshot implements Store.Snapshot, OpenObjects.Releasable {
         return view.scanOnce(family, from, to);
     }
 
+    /** The sequence number of the last write that it sees. */
+    long sequence() {
+        checkOpen();
+        return snapshot.getSequenceNumber();
+    }
+
     private void checkOpen() {
         if (closed) {
             throw new IllegalStateException("the snapshot is closed");

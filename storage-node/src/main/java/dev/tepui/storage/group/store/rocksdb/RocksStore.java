@@ -7,14 +7,15 @@ import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamageReports;
+import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.group.store.WriteStalls;
 import dev.tepui.storage.task.Pacer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,11 +23,12 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Supplier;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
@@ -72,13 +74,13 @@ public final class RocksStore implements Store {
     private final boolean isLenient;
 
     private final RocksView now;
-    private final FileTransfer transfer;
+    private final FileExports exports;
+    private final FileImports imports;
     private final WriteOptions unlogged;
     private final ReadOptions memoryReads;
     private final FlushOptions flushOptions;
     private final CompactRangeOptions encryptingCompaction;
     private final CompactRangeOptions reclaimingCompaction;
-    private volatile Supplier<Pacer> exportPacers = () -> Pacer.NONE;
 
     private RocksStore(
             DataDirectory directory,
@@ -114,7 +116,8 @@ public final class RocksStore implements Store {
             integrity.compactOnlyIntactFamilies();
         }
         this.now = new RocksView(source, open, handles.own(new ReadOptions()), null);
-        this.transfer = new FileTransfer(database, families, directory, values, reports);
+        this.exports = new FileExports(this::files, values, gate, limits.fileBytes());
+        this.imports = new FileImports(source, directory, reports, limits.reserveBytes());
         this.compactions = new RocksCompactions(database, families.values(), limiter, gate, limits);
         this.reclaimer = new SpaceReclaimer(this, garbage, limits.fileBytes());
     }
@@ -144,16 +147,19 @@ public final class RocksStore implements Store {
             RocksFiles.checkNotOrphaned(data.database());
             return new RocksStore(data, limits, values, reports, null);
         } catch (RocksDBException e) {
+            StoreException failure = RocksFiles.ofOpening("the database", data.database(), Damage.Extent.STORE, e);
+            // The caller retries a read error until it counts as damage.
             if (reports != DamageReports.NONE
-                    && RocksFiles.isDamage(e)
-                    && RocksFiles.isTable(RocksFiles.fileOf(e, data.database()))) {
+                    && failure instanceof DamageException found
+                    && RocksFiles.isTable(found.damage().file())
+                    && (!found.damage().isReadError() || !reports.present().isEmpty())) {
                 try {
                     return new RocksStore(data, limits, values, reports, e);
                 } catch (RocksDBException again) {
                     e.addSuppressed(again);
                 }
             }
-            throw RocksFiles.ofOpening("the database", data.database(), Damage.Extent.STORE, e);
+            throw failure;
         }
     }
 
@@ -161,19 +167,9 @@ public final class RocksStore implements Store {
         List<ColumnFamilyHandle> opened = new ArrayList<>();
         try {
             DBOptions options = RocksTuning.database(limits, cache, limiter, handles);
-            ColumnFamilyOptions familyOptions = RocksTuning.family(limits, cache, handles);
-            ColumnFamilyOptions ofNewKeys = RocksTuning.familyOfNewKeys(limits, cache, handles);
             options.setParanoidChecks(!isLenient);
-            familyOptions.setDisableAutoCompactions(isDamaged);
-            ofNewKeys.setDisableAutoCompactions(isDamaged);
-            List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-            descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
-            for (Family family : Family.values()) {
-                boolean takesNewKeys =
-                        family == Family.ITEMS || family == Family.REQUESTS || family == Family.TRANSACTIONS;
-                descriptors.add(new ColumnFamilyDescriptor(
-                        family.diskName().getBytes(StandardCharsets.UTF_8), takesNewKeys ? ofNewKeys : familyOptions));
-            }
+            List<ColumnFamilyDescriptor> descriptors = RocksTuning.families(limits, cache, handles);
+            descriptors.forEach(family -> family.getOptions().setDisableAutoCompactions(isDamaged));
             RocksDB result =
                     handles.own(RocksDB.open(options, directory.database().toString(), descriptors, opened));
             opened.forEach(handles::own);
@@ -291,10 +287,10 @@ public final class RocksStore implements Store {
     }
 
     @Override
-    public List<String> exportRanges(Snapshot view, List<Range> ranges, Path target) {
+    public SequencedMap<String, ExportedFile> exportRanges(Snapshot view, List<Range> ranges) {
         gate.enter();
         try {
-            return transfer.export((RocksSnapshot) view, ranges, target, exportPacers.get());
+            return exports.plan((RocksSnapshot) view, ranges);
         } finally {
             gate.leave();
         }
@@ -304,7 +300,7 @@ public final class RocksStore implements Store {
     public void importFiles(Path export, List<String> files) {
         gate.enter();
         try {
-            statistics.writeAny(() -> transfer.importFiles(export, files));
+            statistics.writeAny(() -> imports.importFiles(export, files));
         } finally {
             gate.leave();
         }
@@ -335,7 +331,7 @@ public final class RocksStore implements Store {
 
     /** Paces each later export with a pacer from the supplier. */
     public void paceExports(Supplier<Pacer> pacers) {
-        exportPacers = pacers;
+        exports.pace(pacers);
     }
 
     /** Returns the control of the store's flushes and compactions. */
@@ -386,7 +382,7 @@ public final class RocksStore implements Store {
 
     @Override
     public void verifyFiles(Path export, List<String> files) {
-        transfer.verify(export, files);
+        imports.verify(export, files);
     }
 
     @Override
@@ -399,7 +395,18 @@ public final class RocksStore implements Store {
                 tableFile.range().to());
         write(deletion);
         flush();
+        exports.invalidateBefore(latestSequence());
         return integrity.tryDelete(tableFile);
+    }
+
+    @Override
+    public Optional<Damage> recheck(Damage damage) {
+        return integrity.recheck(damage);
+    }
+
+    @Override
+    public void resumeCompactions() {
+        integrity.compactOnlyIntactFamilies();
     }
 
     @Override

@@ -1,10 +1,15 @@
 package dev.tepui.storage.group.store.rocksdb;
 
 import dev.tepui.storage.group.store.Compactions;
+import dev.tepui.storage.group.store.Family;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
@@ -16,6 +21,7 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RateLimiter;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.WriteBufferManager;
@@ -111,7 +117,21 @@ final class RocksTuning {
         return options;
     }
 
-    static ColumnFamilyOptions family(StoreLimits limits, Cache cache, NativeHandles handles) {
+    /** RocksDB's default family, which stays empty, and then each {@link Family} in order. */
+    static List<ColumnFamilyDescriptor> families(StoreLimits limits, Cache cache, NativeHandles handles) {
+        ColumnFamilyOptions usual = family(limits, cache, handles);
+        ColumnFamilyOptions ofNewKeys = familyOfNewKeys(limits, cache, handles);
+        List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
+        descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, usual));
+        for (Family family : Family.values()) {
+            boolean takesNewKeys = family == Family.ITEMS || family == Family.REQUESTS || family == Family.TRANSACTIONS;
+            descriptors.add(new ColumnFamilyDescriptor(
+                    family.diskName().getBytes(StandardCharsets.UTF_8), takesNewKeys ? ofNewKeys : usual));
+        }
+        return descriptors;
+    }
+
+    private static ColumnFamilyOptions family(StoreLimits limits, Cache cache, NativeHandles handles) {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setFormatVersion(FILE_FORMAT)
                 .setBlockCache(cache)
@@ -144,7 +164,7 @@ final class RocksTuning {
      * that were not retried. Most of that lookup happens in the memtable, where a Bloom filter saves a tenth of the
      * time to apply a write.
      */
-    static ColumnFamilyOptions familyOfNewKeys(StoreLimits limits, Cache cache, NativeHandles handles) {
+    private static ColumnFamilyOptions familyOfNewKeys(StoreLimits limits, Cache cache, NativeHandles handles) {
         return family(limits, cache, handles)
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(MEMORY_BLOOM_SHARE);

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.LiveFileMetaData;
@@ -49,7 +48,7 @@ final class StoreIntegrity implements VerifiableFiles {
     private final DataDirectory directory;
     private final NativeCallGate gate;
     private final DamageReports reports;
-    private final Map<Path, Damage> damaged = new ConcurrentHashMap<>();
+
     private volatile boolean rejectsWrites;
 
     StoreIntegrity(
@@ -63,7 +62,6 @@ final class StoreIntegrity implements VerifiableFiles {
         this.directory = directory;
         this.gate = gate;
         this.reports = reports;
-        damagedFiles(reports).forEach(damage -> damaged.put(damage.file(), damage));
     }
 
     static Stream<Damage> damagedFiles(DamageReports reports) {
@@ -71,7 +69,7 @@ final class StoreIntegrity implements VerifiableFiles {
     }
 
     boolean hasDamagedFiles() {
-        return !damaged.isEmpty();
+        return damagedFiles(reports).findAny().isPresent();
     }
 
     boolean rejectsWrites() {
@@ -81,14 +79,14 @@ final class StoreIntegrity implements VerifiableFiles {
     /** Returns the exception for a failed read, and reports any damage. Call inside the gate. */
     StoreException ofRead(String what, RocksDBException e) {
         String message = what + " failed: " + e.getMessage();
-        return RocksFiles.isDamage(e)
-                ? new DamageException(report(e, Finder.REQUEST), message, e)
-                : new StoreException(message, e);
+        return report(e, Finder.REQUEST)
+                .<StoreException>map(damage -> new DamageException(damage, message, e))
+                .orElseGet(() -> new StoreException(message, e));
     }
 
     /** The same for a write, which returns the error of an earlier compaction. */
     StoreException ofWrite(String what, RocksDBException e) {
-        if (RocksFiles.isDamage(e)) {
+        if (RocksFiles.causeOf(e).isPresent()) {
             rejectsWrites = true;
             report(e, Finder.COMPACTION);
         }
@@ -107,24 +105,49 @@ final class StoreIntegrity implements VerifiableFiles {
         return new DamageException(damage, e.getMessage(), e);
     }
 
-    Damage report(RocksDBException e, Finder finder) {
-        return report(RocksFiles.fileOf(e, directory.database()), finder, e.getMessage());
+    /** Reports and returns the damage that a failure shows, if any. */
+    Optional<Damage> report(RocksDBException e, Finder finder) {
+        return RocksFiles.damageOf(e, directory.database(), Extent.STORE, finder)
+                .map(found -> report(found, e.getMessage()));
     }
 
-    private synchronized Damage report(Path file, Finder finder, String reason) {
-        Damage damage = damaged.get(file);
-        if (damage == null) {
-            Optional<LiveFileMetaData> live = metadata(file);
-            if (live.isEmpty() && RocksFiles.isTable(file)) {
-                // An old cursor has read a file that the store no longer needs.
-                return new Damage(Extent.FILE, finder, file);
-            }
-            damage = live.map(table -> locate(table, finder)).orElse(new Damage(Extent.STORE, finder, file));
-            damaged.put(file, damage);
-            reports.report(damage, reason);
-            compactOnlyIntactFamilies();
+    private synchronized Damage report(Damage found, String reason) {
+        Optional<Damage> known = damagedFiles(reports).filter(found::isSameAs).findAny();
+        if (known.isPresent()) {
+            return known.get().withCause(found.cause());
         }
+        Optional<LiveFileMetaData> live = metadata(found.file());
+        if (live.isEmpty() && RocksFiles.isTable(found.file())) {
+            // An old cursor has read a file that the store no longer needs.
+            return found.withExtent(Extent.FILE);
+        }
+        Damage damage = live.map(table -> locate(table, found)).orElse(found);
+        reports.report(damage, reason);
+        compactOnlyIntactFamilies();
         return damage;
+    }
+
+    /** See {@link Store#recheck}. Divergence and undecryptable values have been found in intact files. */
+    Optional<Damage> recheck(Damage damage) {
+        Path file = damage.file();
+        if (file == null || !file.startsWith(directory.root())) {
+            return Optional.of(damage);
+        }
+        gate.enter();
+        try {
+            if (!RocksFiles.isTable(file)) {
+                return find(directory.database(), Pacer.NONE).map(e -> damage.withCause(causeOf(file, e)));
+            }
+            Optional<LiveFileMetaData> live = metadata(file);
+            // Requests read the page cache, which can hold a wrong copy of an intact file.
+            return live.flatMap(table -> find(file, Pacer.NONE).or(() -> findInPageCache(file)))
+                    .map(e -> damage.withCause(causeOf(file, e)))
+                    .map(now -> now.range() == null
+                            ? locate(live.get(), now)
+                            : now.withUnreadable(unreadablePart(file, now.range())));
+        } finally {
+            gate.leave();
+        }
     }
 
     private Optional<LiveFileMetaData> metadata(Path file) {
@@ -134,12 +157,13 @@ final class StoreIntegrity implements VerifiableFiles {
     }
 
     /** RocksDB cannot delete a file of level 0, whose range spans all groups anyway. */
-    private static Damage locate(LiveFileMetaData table, Finder finder) {
+    private static Damage locate(LiveFileMetaData table, Damage found) {
         Family family = Family.named(new String(table.columnFamilyName(), StandardCharsets.UTF_8));
         Store.Range range = new Store.Range(family, table.smallestKey(), SstFiles.after(table.largestKey()));
         Extent extent = table.level() > 0 && REPLACEABLE_IN_PART.contains(family) ? Extent.TABLE_FILE : Extent.STORE;
-        Path file = RocksFiles.pathOf(table);
-        return new Damage(extent, finder, file, range, unreadablePart(file, range));
+        // A read error may end at once, so only a recheck narrows it down.
+        Store.Range unreadable = found.isReadError() ? range : unreadablePart(found.file(), range);
+        return new Damage(extent, found.finder(), found.file(), range, unreadable, found.cause());
     }
 
     /** Reads the file from both ends up to the damage. */
@@ -164,26 +188,31 @@ final class StoreIntegrity implements VerifiableFiles {
     }
 
     synchronized void compactOnlyIntactFamilies() {
-        families.forEach((family, handle) -> {
-            boolean isDamaged = damaged.values().stream()
-                    .anyMatch(damage -> damage.range() == null
-                            ? damage.file().equals(directory.database())
-                            : damage.range().family() == family);
-            try {
-                if (database.getOptions(handle).disableAutoCompactions() != isDamaged) {
-                    database.setOptions(
-                            handle,
-                            MutableColumnFamilyOptions.builder()
-                                    .setDisableAutoCompactions(isDamaged)
-                                    .build());
-                }
-            } catch (RocksDBException e) {
-                LOG.warn(
-                        "cannot switch the compactions of a family family={} reason={}",
-                        family.diskName(),
-                        e.getMessage());
+        gate.enter();
+        try {
+            families.forEach(this::switchCompactions);
+        } finally {
+            gate.leave();
+        }
+    }
+
+    private void switchCompactions(Family family, ColumnFamilyHandle handle) {
+        boolean isDamaged = damagedFiles(reports)
+                .anyMatch(damage -> damage.range() == null
+                        ? damage.file().equals(directory.database())
+                        : damage.range().family() == family);
+        try {
+            if (database.getOptions(handle).disableAutoCompactions() != isDamaged) {
+                database.setOptions(
+                        handle,
+                        MutableColumnFamilyOptions.builder()
+                                .setDisableAutoCompactions(isDamaged)
+                                .build());
             }
-        });
+        } catch (RocksDBException e) {
+            LOG.warn(
+                    "cannot switch the compactions of a family family={} reason={}", family.diskName(), e.getMessage());
+        }
     }
 
     /** Deletes a file whose range has been deleted durably. Returns whether it is gone. */
@@ -192,12 +221,7 @@ final class StoreIntegrity implements VerifiableFiles {
         gate.enter();
         try {
             database.deleteFilesInRanges(families.get(range.family()), List.of(range.from(), range.to()), false);
-            if (metadata(damage.file()).isPresent()) {
-                return false;
-            }
-            damaged.remove(damage.file());
-            compactOnlyIntactFamilies();
-            return true;
+            return metadata(damage.file()).isEmpty();
         } catch (RocksDBException e) {
             throw ofWrite("deleting a file of", e);
         } finally {
@@ -221,19 +245,36 @@ final class StoreIntegrity implements VerifiableFiles {
     public void verify(Path file, Pacer pacer) {
         gate.enter();
         try {
+            find(file, pacer).ifPresent(e -> {
+                Damage found = new Damage(Extent.STORE, Finder.SCRUB, file).withCause(causeOf(file, e));
+                if (RocksFiles.isTable(file)) {
+                    report(found, e.getMessage());
+                } else {
+                    report(e, Finder.SCRUB);
+                }
+            });
+        } finally {
+            gate.leave();
+        }
+    }
+
+    /** Checks a table file, or the small files of the database. Returns the failure, if there is one. */
+    private Optional<RocksDBException> find(Path file, Pacer pacer) {
+        return RocksFiles.failureOf(() -> {
             if (RocksFiles.isTable(file)) {
                 RocksFiles.verifyTable(file, pacer);
             } else {
                 directory.verifyFormat(reports);
                 RocksFiles.verifyManifest(database, file);
             }
-        } catch (RocksDBException e) {
-            if (!RocksFiles.isDamage(e)) {
-                throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
-            }
-            report(RocksFiles.isTable(file) ? file : RocksFiles.fileOf(e, file), Finder.SCRUB, e.getMessage());
-        } finally {
-            gate.leave();
-        }
+        });
+    }
+
+    private static Optional<RocksDBException> findInPageCache(Path table) {
+        return RocksFiles.failureOf(() -> RocksFiles.verifyTable(table, false));
+    }
+
+    private static Damage.Cause causeOf(Path file, RocksDBException e) {
+        return RocksFiles.causeOf(e).orElseThrow(() -> RocksFiles.ofVerifying(file, e));
     }
 }

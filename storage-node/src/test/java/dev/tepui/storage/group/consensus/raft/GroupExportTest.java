@@ -1,7 +1,6 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
@@ -14,8 +13,12 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
+import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
+import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.CopySpace;
+import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.task.Pacer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,9 +26,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +45,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(10)
 class GroupExportTest {
     private static final int PIECE_BYTES = 128 << 10;
+    private static final long RESERVE_BYTES = 1_000;
+    private static final String FIRST = SavedPosition.STATE + "/first";
+    private static final String SECOND = SavedPosition.STATE + "/second";
     private static final SnapshotMeta META = SnapshotMeta.newBuilder()
             .setLastIncludedIndex(1)
             .setLastIncludedTerm(1)
@@ -47,19 +56,26 @@ class GroupExportTest {
     @TempDir
     Path directory;
 
-    private final Failing state = new Failing();
-    private final List<Runnable> tasks = new ArrayList<>();
+    private final Exporting state = new Exporting();
+    private final AtomicLong freeBytes = new AtomicLong(RESERVE_BYTES);
+    private JRaftStateMachine machine;
 
     @Test
     void shouldAskTheFollowerToRetryWhileItIsWritten() throws Exception {
+        List<Runnable> tasks = new ArrayList<>();
         GroupExport export = export(tasks::add);
         ByteBufferCollector buffer = ByteBufferCollector.allocate();
+
         assertThatThrownBy(() -> export.readFile(buffer, Snapshot.JRAFT_SNAPSHOT_META_FILE, 0, 100))
                 .isInstanceOf(RetryAgainException.class);
-        tasks.forEach(Runnable::run);
+        tasks.removeFirst().run();
         export.readFile(buffer, Snapshot.JRAFT_SNAPSHOT_META_FILE, 0, 100);
+
         assertThat(buffer.getBuffer().position()).isPositive();
-        closeAndExpectNothingLeft(export);
+        assertThat(tasks).as("a repeated request writes nothing").isEmpty();
+        export.close();
+        tasks.removeFirst().run();
+        expectNothingLeft(export);
     }
 
     @ParameterizedTest
@@ -68,58 +84,61 @@ class GroupExportTest {
         state.content = new byte[size];
         new Random(size).nextBytes(state.content);
         GroupExport export = export(Runnable::run);
-        request(export);
 
         ByteArrayOutputStream received = new ByteArrayOutputStream();
         GetFileResponse piece;
         do {
-            piece = (GetFileResponse) fetch(export, SavedPosition.STATE + "/items", received.size());
+            piece = (GetFileResponse) fetch(export, FIRST, received.size());
             assertThat(piece.getData().size()).isEqualTo(Math.min(PIECE_BYTES, size - received.size()));
             piece.getData().writeTo(received);
         } while (!piece.getEof());
 
         assertThat(received.toByteArray()).isEqualTo(state.content);
-        closeAndExpectNothingLeft(export);
+        export.close();
+        expectNothingLeft(export);
     }
 
     @Test
-    void shouldWriteNothingForAFollowerThatRequestsNoFile() {
-        GroupExport export = export(tasks::add);
+    void shouldKeepOnlyOneFileOnDisk() {
+        GroupExport export = export(Runnable::run);
 
-        closeAndExpectNothingLeft(export);
-        request(export);
+        fetch(export, FIRST, 0);
+        fetch(export, SECOND, 0);
 
-        assertThat(tasks).isEmpty();
+        assertThat(directory.resolve("export").resolve(FIRST)).doesNotExist();
+        assertThat(directory.resolve("export").resolve(SECOND)).exists();
+        export.close();
     }
 
     @Test
-    void shouldBeWrittenOnceForRepeatedRequests() {
-        GroupExport export = export(tasks::add);
+    void shouldTakeNoSnapshotForAFollowerThatRequestsNoFile() {
+        GroupExport export = export(Runnable::run);
 
-        request(export);
+        export.close();
         request(export);
 
-        assertThat(tasks).hasSize(1);
-        tasks.forEach(Runnable::run);
-        closeAndExpectNothingLeft(export);
+        expectNothingLeft(export);
+        assertThat(state.snapshots).isZero();
     }
 
     @Test
     void shouldBeWithdrawnWhenWritingThrowsAnException() {
         state.failure = new IllegalStateException("disk full");
         GroupExport export = export(Runnable::run);
+
         request(export);
-        expectGone(export);
-        closeAndExpectNothingLeft(export);
+
+        expectNothingLeft(export);
     }
 
     @Test
     void shouldBeWithdrawnWhenWritingThrowsAnError() {
         state.failure = new NoClassDefFoundError("compressor");
         GroupExport export = export(Runnable::run);
+
         request(export);
-        expectGone(export);
-        closeAndExpectNothingLeft(export);
+
+        expectNothingLeft(export);
     }
 
     @Test
@@ -127,28 +146,68 @@ class GroupExportTest {
         GroupExport export = export(task -> {
             throw new RejectedExecutionException("stopping");
         });
+
         request(export);
-        expectGone(export);
-        closeAndExpectNothingLeft(export);
+
+        expectNothingLeft(export);
+    }
+
+    /** JRaft stops the replica of a follower that gets an I/O error from its leader. */
+    @Test
+    void shouldNotPassItsOwnReadErrorToTheFollower() throws IOException {
+        GroupExport export = export(Runnable::run);
+        fetch(export, FIRST, 0);
+        Files.delete(directory.resolve("export").resolve(FIRST));
+
+        ErrorResponse response = (ErrorResponse) fetch(export, FIRST, 0);
+
+        assertThat(response.getErrorCode()).isEqualTo(RaftError.EAGAIN.getNumber());
+        expectNothingLeft(export);
     }
 
     @Test
-    void shouldDeleteItsFilesWhenItIsClosedWhileBeingWritten() {
-        GroupExport export = export(tasks::add);
-        request(export);
-        export.close();
-        tasks.forEach(Runnable::run);
-        expectGone(export);
-        assertThat(directory.resolve("export")).doesNotExist();
-        assertThat(machine.exports()).hasValue(0);
+    void shouldEndWhenTheFollowerStopsRequestingFiles() {
+        GroupExport export = export(Runnable::run);
+        fetch(export, FIRST, 0);
+
+        export.enforceLimits(Utils.monotonicMs() + StateExport.IDLE_MAX_MILLIS / 2);
+        assertThat(machine.exports()).containsExactly(export);
+        export.enforceLimits(Utils.monotonicMs() + StateExport.IDLE_MAX_MILLIS + 1);
+
+        expectNothingLeft(export);
     }
 
-    private JRaftStateMachine machine;
+    @Test
+    void shouldAllowTimeForTheImportButNotForEver() {
+        state.content = new byte[PIECE_BYTES];
+        GroupExport export = export(Runnable::run);
+        IntStream.range(0, 1_000).forEach(repeated -> fetch(export, FIRST, 0));
+        fetch(export, SECOND, 0);
+
+        export.enforceLimits(Utils.monotonicMs() + StateExport.IDLE_MAX_MILLIS + 1);
+        assertThat(machine.exports()).containsExactly(export);
+        export.enforceLimits(Utils.monotonicMs() + 2 * StateExport.IDLE_MAX_MILLIS);
+
+        expectNothingLeft(export);
+    }
+
+    @Test
+    void shouldEndWhenWhatItPinsFillsTheVolume() {
+        GroupExport export = export(Runnable::run);
+        fetch(export, FIRST, 0);
+
+        freeBytes.set(RESERVE_BYTES / 5);
+        export.enforceLimits(Utils.monotonicMs());
+
+        expectNothingLeft(export);
+    }
 
     private GroupExport export(Executor executor) {
         machine = new JRaftStateMachine(3, state, executor, null);
+        CopySpace space = new CopySpace(freeBytes::get, () -> RESERVE_BYTES);
         return new GroupExport(
-                new ExportingSnapshotStorage.Sources(machine, executor, () -> Pacer.NONE),
+                new ExportingSnapshotStorage.Sources(
+                        machine, executor, new SnapshotLimits(() -> Pacer.NONE, space), new DownloadThrottle(space)),
                 directory.resolve("export"),
                 new RaftOptions(),
                 META);
@@ -170,22 +229,20 @@ class GroupExportTest {
         return FileService.getInstance().handleGetFile(request, null);
     }
 
-    private void expectGone(GroupExport export) {
-        Message response = fetch(export, Snapshot.JRAFT_SNAPSHOT_META_FILE, 0);
-        assertThat(response).isInstanceOf(ErrorResponse.class);
-        assertThat(((ErrorResponse) response).getErrorCode()).isEqualTo(RaftError.ENOENT.getNumber());
-    }
-
-    private void closeAndExpectNothingLeft(GroupExport export) {
-        export.close();
+    private void expectNothingLeft(GroupExport export) {
+        ErrorResponse response = (ErrorResponse) fetch(export, Snapshot.JRAFT_SNAPSHOT_META_FILE, 0);
+        assertThat(response.getErrorCode()).isEqualTo(RaftError.ENOENT.getNumber());
         assertThat(directory.resolve("export")).doesNotExist();
-        assertThat(machine.exports()).hasValue(0);
+        assertThat(machine.exports()).isEmpty();
+        assertThat(state.released).isEqualTo(state.snapshots);
     }
 
-    /** Exports one file, or fails. */
-    private static final class Failing implements StateMachine {
+    /** Exports two equal files, or fails. */
+    private static final class Exporting implements StateMachine {
         private Throwable failure;
         private byte[] content = {};
+        private int snapshots;
+        private int released;
 
         @Override
         public List<byte[]> apply(List<Entry> entries) {
@@ -203,11 +260,12 @@ class GroupExportTest {
         }
 
         @Override
-        public Position exportTo(Path target) {
+        public StateExport export() {
             switch (failure) {
                 case null -> {
-                    assertThatNoException().isThrownBy(() -> Files.write(target.resolve("items"), content));
-                    return applied();
+                    snapshots++;
+                    ExportedFile file = target -> Files.write(target, content);
+                    return new StateExport(applied(), Map.of("first", file, "second", file), () -> released++);
                 }
                 case RuntimeException exception -> throw exception;
                 case Error error -> throw error;

@@ -143,7 +143,7 @@ class LogSalvageTest {
 
     private boolean trySalvage(boolean mayLoseGroups) {
         return new LogSalvage(settings, group -> new RegisterMachine(member.store, group).applied())
-                .tryReplace(member.directory.resolve("aside"), mayLoseGroups);
+                .tryReplace(() -> member.directory.resolve("aside"), mayLoseGroups);
     }
 
     private void assertComplete() {

@@ -47,7 +47,7 @@ class MembershipChangesTest {
                             leading -> ((RaftReplica) leading.replica(0))
                                             .machine()
                                             .exports()
-                                            .get()
+                                            .size()
                                     > 0);
             Pool.Member intact = pool.members.stream()
                     .filter(member -> member != damaged && member != joining)

@@ -7,6 +7,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.tepui.storage.Ports;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.task.DirectoryTrees;
 import java.io.BufferedReader;
@@ -240,8 +241,8 @@ public final class RaftGroupsBenchmark {
         }
 
         @Override
-        public Position exportTo(Path directory) {
-            return applied;
+        public StateExport export() {
+            return new StateExport(applied, Map.of(), () -> {});
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.consensus.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tepui.storage.group.consensus.Consensus.Bootstrap;
+import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -38,6 +40,10 @@ final class RegisterMachine implements StateMachine {
     private final int group;
     private final String prefix;
     private volatile Position applied;
+    /** Applying waits for this, as for a read that hangs. */
+    volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
+
+    volatile String skippedCommand;
     volatile RuntimeException failWith;
     volatile RuntimeException failExportWith;
     volatile boolean replayable = true;
@@ -94,6 +100,10 @@ final class RegisterMachine implements StateMachine {
     public List<byte[]> apply(List<Entry> entries) {
         if (failWith != null) {
             throw failWith;
+        }
+        disk.join();
+        if (new String(entries.getFirst().command(), UTF_8).equals(skippedCommand)) {
+            return List.of(SKIPPED);
         }
         List<byte[]> replies = new ArrayList<>();
         for (Entry entry : entries) {
@@ -173,25 +183,26 @@ final class RegisterMachine implements StateMachine {
     }
 
     @Override
-    public Position exportTo(Path directory) {
+    public StateExport export() {
         if (failExportWith != null) {
             throw failExportWith;
         }
-        try {
-            Position position;
-            synchronized (store) {
-                position = applied;
-                StringBuilder text = new StringBuilder();
-                content()
-                        .forEach((key, value) ->
-                                text.append(key).append('=').append(value).append('\n'));
-                Files.writeString(directory.resolve("content"), text);
-            }
-            Files.writeString(directory.resolve("applied"), position.index() + " " + position.term());
-            return position;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        Position position;
+        StringBuilder text = new StringBuilder();
+        synchronized (store) {
+            position = applied;
+            content()
+                    .forEach((key, value) ->
+                            text.append(key).append('=').append(value).append('\n'));
         }
+        return new StateExport(
+                position,
+                Map.of(
+                        "content",
+                        file -> Files.writeString(file, text),
+                        "applied",
+                        file -> Files.writeString(file, position.index() + " " + position.term())),
+                () -> {});
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.statemachine.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.Machines;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -403,7 +404,7 @@ class CatalogueTransitionTest {
         Catalogue before = group.machine.catalogue();
         assertThat(new GroupStateMachine(Shard.CATALOGUE, store).catalogue()).isEqualTo(before);
 
-        group.machine.exportTo(directory);
+        WholeExport.write(group.machine, directory);
         Machines other = new Machines(new GroupStateMachine(Shard.CATALOGUE, new MemoryStore()));
         List<Catalogue> heard = new ArrayList<>();
         other.machine.listen(heard::add);

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine.item;
 import static dev.tepui.storage.group.statemachine.IndexedTable.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.IndexedTable;
 import dev.tepui.storage.group.statemachine.Machines;
@@ -173,7 +174,7 @@ class ArchiveTransitionTest {
         group.apply(new Command.MarkTime(5_000));
         group.apply(new Command.NoteArchived(List.of(progress(1, "one", new Position(1, 0)))));
         Path snapshot = Files.createDirectory(directory.resolve("snapshot"));
-        group.machine.exportTo(snapshot);
+        WholeExport.write(group.machine, snapshot);
         GroupStateMachine other = new GroupStateMachine(SHARD, new MemoryStore());
         other.importFrom(snapshot);
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.Machines;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -187,7 +188,7 @@ class ChangeTransitionTest {
         capture(1, "stream", BOTH);
         group.apply(Machines.put(KEY, ONE));
         Path snapshot = Files.createDirectory(directory.resolve("snapshot"));
-        group.machine.exportTo(snapshot);
+        WholeExport.write(group.machine, snapshot);
         GroupStateMachine other = new GroupStateMachine(SHARD, new MemoryStore());
         other.importFrom(snapshot);
 

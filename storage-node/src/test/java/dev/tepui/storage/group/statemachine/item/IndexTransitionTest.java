@@ -7,6 +7,7 @@ import static dev.tepui.storage.group.statemachine.IndexedTable.BY_STRING;
 import static dev.tepui.storage.group.statemachine.IndexedTable.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.IndexedTable;
 import dev.tepui.storage.group.statemachine.Machines;
@@ -204,7 +205,7 @@ class IndexTransitionTest {
     @Test
     void shouldBePartOfSnapshots(@TempDir Path directory) {
         group.apply(table.put(item("pk", "p", "sk", "1", "n", 7, "s", "t", "b", new byte[] {1})));
-        group.machine.exportTo(directory);
+        WholeExport.write(group.machine, directory);
         MemoryStore other = new MemoryStore();
         Machines restored = new Machines(new GroupStateMachine(SHARD, other));
         restored.apply(new IndexedTable(1, 1000).put(item("pk", "stale", "sk", "1", "n", 1)));

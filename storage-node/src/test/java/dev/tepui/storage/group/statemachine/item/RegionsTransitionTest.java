@@ -3,6 +3,7 @@ package dev.tepui.storage.group.statemachine.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.IndexedTable;
 import dev.tepui.storage.group.statemachine.Machines;
@@ -309,7 +310,7 @@ class RegionsTransitionTest {
         share();
         applyAt(1_000, Machines.put(KEY, ONE));
         applyAt(2_000, Machines.delete(OTHER));
-        group.machine.exportTo(directory);
+        WholeExport.write(group.machine, directory);
 
         GroupStateMachine member = new GroupStateMachine(Shard.of(LAYOUT, 0), new MemoryStore());
         member.importFrom(directory);

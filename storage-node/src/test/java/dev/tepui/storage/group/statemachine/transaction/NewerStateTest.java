@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.Machines;
 import dev.tepui.storage.group.statemachine.PendingBootstrap;
@@ -85,7 +86,7 @@ class NewerStateTest {
         Machines group = new Machines(new GroupStateMachine(SHARD, store));
         group.apply(Machines.put(KEY, Machines.item(3)));
         StateMachine.Position before = group.machine.applied();
-        new Machines(new GroupStateMachine(SHARD, new MemoryStore())).machine.exportTo(directory);
+        WholeExport.write(new Machines(new GroupStateMachine(SHARD, new MemoryStore())).machine, directory);
         Path manifest = directory.resolve(SnapshotManifest.FILE);
         byte[] bytes = Files.readAllBytes(manifest);
         bytes[0] = 3;

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.statemachine.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.IndexedTable;
 import dev.tepui.storage.group.statemachine.Machines;
@@ -353,7 +354,7 @@ class TransactionTransitionTest {
     @Test
     void shouldKeepLocksInSnapshots(@TempDir Path directory) {
         group.apply(prepare(transaction(ID), A));
-        group.machine.exportTo(directory);
+        WholeExport.write(group.machine, directory);
         Machines other = new Machines(new GroupStateMachine(new Shard(0, 0, 0x7FFF), new MemoryStore()));
 
         other.machine.importFrom(directory);

@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.store.memory;
 
 import dev.tepui.storage.group.store.Cursor;
+import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
@@ -12,14 +13,15 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -30,6 +32,9 @@ public final class MemoryStore implements Store {
 
     /** For each family of {@link #current}, the number of views that share it. It is then copied on write. */
     private final Map<Family, AtomicInteger> sharers = new EnumMap<>(Family.class);
+
+    /** Negative after a change. */
+    private long exportedBytes = -1;
 
     private StoreException failure;
     private boolean closed;
@@ -54,6 +59,17 @@ public final class MemoryStore implements Store {
         failure = e;
     }
 
+    /** The size of all entries in the files of an export. Fast if the store is unchanged. */
+    public synchronized long exportedBytes() {
+        if (exportedBytes < 0) {
+            exportedBytes = current.values().stream()
+                    .flatMap(family -> family.entrySet().stream())
+                    .mapToLong(entry -> 2 * Integer.BYTES + entry.getKey().length + entry.getValue().length)
+                    .sum();
+        }
+        return exportedBytes;
+    }
+
     private static Map<Family, NavigableMap<byte[], byte[]>> empty() {
         Map<Family, NavigableMap<byte[], byte[]>> result = new EnumMap<>(Family.class);
         for (Family family : Family.values()) {
@@ -70,6 +86,7 @@ public final class MemoryStore implements Store {
     }
 
     private NavigableMap<byte[], byte[]> toChange(Family family) {
+        exportedBytes = -1;
         AtomicInteger views = sharers.remove(family);
         if (views != null && views.get() > 0) {
             current.put(family, new TreeMap<>(current.get(family)));
@@ -136,29 +153,26 @@ public final class MemoryStore implements Store {
     }
 
     @Override
-    public List<String> exportRanges(Snapshot view, List<Range> ranges, Path directory) {
-        List<String> names = new ArrayList<>();
-        try {
-            for (Range range : ranges) {
-                String name = range.family().diskName() + "-" + names.size() + ".entries";
-                try (Cursor cursor = view.scan(range.family(), range.from(), range.to(), true);
-                        DataOutputStream out = new DataOutputStream(
-                                new BufferedOutputStream(Files.newOutputStream(directory.resolve(name))))) {
-                    out.writeUTF(range.family().name());
-                    while (cursor.next()) {
-                        out.writeInt(cursor.key().length);
-                        out.write(cursor.key());
-                        out.writeInt(cursor.value().length);
-                        out.write(cursor.value());
-                    }
-                    out.writeInt(-1);
-                }
-                names.add(name);
-            }
-        } catch (IOException e) {
-            throw new StoreException("export failed: " + e, e);
+    public SequencedMap<String, ExportedFile> exportRanges(Snapshot view, List<Range> ranges) {
+        SequencedMap<String, ExportedFile> files = new LinkedHashMap<>();
+        for (Range range : ranges) {
+            files.put(range.family().diskName() + "-" + files.size() + ".entries", file -> write(view, range, file));
         }
-        return names;
+        return files;
+    }
+
+    private static void write(Snapshot view, Range range, Path file) throws IOException {
+        try (Cursor cursor = view.scan(range.family(), range.from(), range.to(), true);
+                DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            out.writeUTF(range.family().name());
+            while (cursor.next()) {
+                out.writeInt(cursor.key().length);
+                out.write(cursor.key());
+                out.writeInt(cursor.value().length);
+                out.write(cursor.value());
+            }
+            out.writeInt(-1);
+        }
     }
 
     @Override

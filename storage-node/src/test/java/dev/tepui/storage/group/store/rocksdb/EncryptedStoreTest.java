@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolSecret;
@@ -159,7 +160,7 @@ class EncryptedStoreTest {
                     .map(family -> new Store.Range(family, key(12, ""), key(13, "")))
                     .toList();
             try (Store.Snapshot view = from.snapshot()) {
-                return from.exportRanges(view, ranges, copy);
+                return WholeExport.write(from, view, ranges, copy);
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.SystemTest;
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
@@ -162,7 +163,8 @@ class RocksStoreTest {
             put(store, Family.STATISTICS, "s", "1");
             try (Store.Snapshot snapshot = store.snapshot()) {
                 put(store, Family.ITEMS, "k0500", "later");
-                files = store.exportRanges(
+                files = WholeExport.write(
+                        store,
                         snapshot,
                         List.of(
                                 range(Family.ITEMS, "k0100", "k0200"),
@@ -261,7 +263,7 @@ class RocksStoreTest {
         Path exported = Files.createDirectories(directory.resolve("exported"));
         try (RocksStore store = RocksStore.open(directory.resolve("store"), SMALL);
                 Store.Snapshot snapshot = flushed(store)) {
-            store.exportRanges(snapshot, List.of(range(Family.ITEMS, "a", "b")), exported);
+            WholeExport.write(store, snapshot, List.of(range(Family.ITEMS, "a", "b")), exported);
         }
         try (Stream<Path> files = Files.walk(directory)) {
             assertThat(files.filter(file -> file.toString().endsWith(".sst")).toList())

@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamagedFiles;
+import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
@@ -116,7 +119,44 @@ class StoreIntegrityTest {
         assertThatThrownBy(() -> store.get(Family.ITEMS, key(0))).isInstanceOf(DamageException.class);
         assertThat(store.get(Family.ITEMS, key(ITEMS + 1))).isNotNull();
         assertThat(store.tryDiscard(incidents.present().getFirst())).isTrue();
+        incidents.advance(Incident::isPresent, Incident.Stage.REBUILDING);
         assertThat(store.needsRestart()).isTrue();
+    }
+
+    @Test
+    void shouldWithdrawAVerdictWhenTheFileReadsCorrectly() throws IOException {
+        Path file = table();
+        byte[] content = Files.readAllBytes(file);
+        DamagedFiles.flipMiddleByte(file);
+        scrub();
+        Damage damage = incidents.present().getFirst();
+        assertThat(store.recheck(damage)).map(Damage::cause).contains(Damage.Cause.CORRUPTION);
+
+        Files.write(file, content);
+
+        assertThat(incidents.tryWithdraw(damage, store.recheck(damage))).isTrue();
+        store.resumeCompactions();
+        await("the file is compacted").until(() -> {
+            put(1);
+            store.flush();
+            return Files.notExists(file);
+        });
+    }
+
+    @Test
+    void shouldFailAnExportWhoseSnapshotHasLostAFile() throws IOException {
+        store.compact(ALL);
+        try (Store.Snapshot view = store.snapshot()) {
+            ExportedFile exported =
+                    store.exportRanges(view, List.of(ALL)).firstEntry().getValue();
+            DamagedFiles.flipMiddleByte(table());
+            scrub();
+
+            assertThat(store.tryDiscard(incidents.present().getFirst())).isTrue();
+
+            assertThatThrownBy(() -> exported.writeTo(directory.resolve("exported")))
+                    .hasMessageContaining("a repair has deleted a table file");
+        }
     }
 
     @Test
@@ -147,7 +187,7 @@ class StoreIntegrityTest {
     void shouldRejectADamagedExport() throws IOException {
         Path export = Files.createDirectory(directory.resolve("export"));
         try (Store.Snapshot view = store.snapshot()) {
-            List<String> files = store.exportRanges(view, List.of(ALL), export);
+            List<String> files = WholeExport.write(store, view, List.of(ALL), export);
             store.verifyFiles(export, files);
             DamagedFiles.flipMiddleByte(export.resolve(files.getFirst()));
 

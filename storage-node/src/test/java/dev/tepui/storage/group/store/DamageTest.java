@@ -11,15 +11,22 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class DamageExceptionTest {
+class DamageTest {
     @Test
-    void shouldTreatMissingAndUnreadableContentAsDamage() {
+    void shouldTreatMissingAndWrongContentAsCorruption() {
         assertThat(List.of(
                         new NoSuchFileException("position"),
-                        new FileSystemException("position", null, "Input/output error"),
                         new IOException("the checksum is wrong"),
                         new NumberFormatException()))
-                .allMatch(DamageException::indicatesDamage);
+                .allSatisfy(failure -> assertThat(Damage.Cause.of(failure)).contains(Damage.Cause.CORRUPTION));
+    }
+
+    @Test
+    void shouldNotTreatAnErrorOfTheVolumeAsCorruption() {
+        assertThat(List.of(
+                        new FileSystemException("position", null, "Input/output error"),
+                        new IOException("Input/output error")))
+                .allSatisfy(failure -> assertThat(Damage.Cause.of(failure)).contains(Damage.Cause.READ_ERROR));
     }
 
     @Test
@@ -29,6 +36,6 @@ class DamageExceptionTest {
                         new FileSystemException("position", null, "Too many open files"),
                         new FileNotFoundException("position (Too many open files)"),
                         new ClosedByInterruptException()))
-                .noneMatch(DamageException::indicatesDamage);
+                .allSatisfy(failure -> assertThat(Damage.Cause.of(failure)).isEmpty());
     }
 }

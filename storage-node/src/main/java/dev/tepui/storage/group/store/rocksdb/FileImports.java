@@ -1,0 +1,218 @@
+package dev.tepui.storage.group.store.rocksdb;
+
+import dev.tepui.storage.group.encryption.DataKey;
+import dev.tepui.storage.group.encryption.PoolKeyException;
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.DamageException;
+import dev.tepui.storage.group.store.DamageReports;
+import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.model.encoding.BinaryReader;
+import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.task.Batches;
+import dev.tepui.storage.task.DirectoryTrees;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.SstFileReaderIterator;
+import org.rocksdb.SstFileWriter;
+
+/** Imports the files of {@link FileExports}. With encryption at rest, it rewrites them with this member's keys. */
+final class FileImports {
+    /**
+     * Files that overlap newer data enter level 0, which is compacted as a whole and stops all writes at 36 files. An
+     * import therefore adds a few at a time.
+     */
+    private static final int FILES_AT_ONCE = 4;
+
+    private static final int LEVEL_0_FILES_MAX = 8;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** A compaction that takes longer may have failed, which the next ingestion reports. */
+    private static final int POLLS_MAX = 3_000;
+
+    private final RocksDB database;
+    private final Map<Family, ColumnFamilyHandle> families;
+    private final StoredValues values;
+    private final DataDirectory directory;
+    private final DamageReports reports;
+    private final long reserveBytes;
+    private final AtomicLong imports = new AtomicLong();
+
+    FileImports(RocksView.Source store, DataDirectory directory, DamageReports reports, long reserveBytes) {
+        this.database = store.database();
+        this.families = store.families();
+        this.values = store.values();
+        this.directory = directory;
+        this.reports = reports;
+        this.reserveBytes = reserveBytes;
+    }
+
+    void verify(Path source, List<String> names) {
+        for (String name : names) {
+            Path file = source.resolve(name);
+            try {
+                if (name.equals(FileExports.KEY)) {
+                    BinaryReader.ofChecksummed(Files.readAllBytes(file));
+                } else {
+                    RocksFiles.verifyTable(file, false);
+                }
+            } catch (IOException | EncodingException | RocksDBException e) {
+                Damage.Cause cause = (e instanceof RocksDBException table
+                                ? RocksFiles.causeOf(table)
+                                : Damage.Cause.of(e))
+                        .orElseThrow(() -> new StoreException("cannot read " + file + ": " + FailureText.of(e), e));
+                Damage damage = new Damage(Damage.Extent.FILE, Damage.Finder.SNAPSHOT, file).withCause(cause);
+                reports.report(damage, FailureText.of(e));
+                throw new DamageException(damage, "the received file " + file + " is damaged: " + FailureText.of(e), e);
+            }
+        }
+    }
+
+    void importFiles(Path received, List<String> names) {
+        DataKey key = names.contains(FileExports.KEY) ? openKey(received.resolve(FileExports.KEY)) : null;
+        Map<Family, List<String>> byFamily = new EnumMap<>(Family.class);
+        names.stream()
+                .filter(name -> !name.equals(FileExports.KEY))
+                .forEach(name -> byFamily.computeIfAbsent(familyOf(name), first -> new ArrayList<>())
+                        .add(name));
+        Path work = directory.imports().resolve(Long.toString(imports.incrementAndGet()));
+        values.beginWriting();
+        try {
+            try {
+                Files.createDirectories(work);
+                boolean consumes = !hasRoomForCopy(received, names);
+                // In one step, so that a crash leaves all files or none.
+                Path source = consumes ? Files.move(received, work.resolve("received")) : received;
+                for (Map.Entry<Family, List<String>> family : byFamily.entrySet()) {
+                    for (List<String> batch : Batches.of(family.getValue(), FILES_AT_ONCE)) {
+                        importBatch(
+                                family.getKey(),
+                                batch.stream().map(source::resolve).toList(),
+                                key,
+                                work,
+                                consumes);
+                    }
+                }
+            } finally {
+                DirectoryTrees.delete(work);
+            }
+        } catch (IOException | RocksDBException e) {
+            throw new StoreException("importing files of " + received + " failed: " + e.getMessage(), e);
+        } finally {
+            values.endWriting();
+        }
+    }
+
+    /** Encryption and compactions copy the data, while the received files keep their space. */
+    private boolean hasRoomForCopy(Path received, List<String> names) throws IOException {
+        long neededBytes = reserveBytes;
+        for (String name : names) {
+            neededBytes += Files.size(received.resolve(name));
+        }
+        return received.toFile().getUsableSpace() > neededBytes;
+    }
+
+    private void importBatch(Family family, List<Path> files, DataKey copyKey, Path work, boolean consumes)
+            throws IOException, RocksDBException {
+        List<String> own = new ArrayList<>();
+        for (Path file : files) {
+            Path target = work.resolve(file.getFileName());
+            if (values.ring() == null) {
+                linkOrCopy(file, target);
+            } else {
+                rewrite(family, file, copyKey, target);
+            }
+            own.add(target.toString());
+            if (consumes) {
+                Files.delete(file);
+            }
+        }
+        awaitCompactions(families.get(family));
+        try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
+            options.setMoveFiles(true);
+            // The file may be shared with the original by a hard link: nothing may be written into it.
+            options.setWriteGlobalSeqno(false);
+            database.ingestExternalFile(families.get(family), own, options);
+        }
+    }
+
+    private void awaitCompactions(ColumnFamilyHandle family) throws RocksDBException {
+        for (int polls = 0; polls < POLLS_MAX && isLevel0Full(family); polls++) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private boolean isLevel0Full(ColumnFamilyHandle family) throws RocksDBException {
+        return Long.parseLong(database.getProperty(family, "rocksdb.num-files-at-level0")) >= LEVEL_0_FILES_MAX
+                && !database.getOptions(family).disableAutoCompactions();
+    }
+
+    private DataKey openKey(Path file) {
+        if (values.ring() == null) {
+            throw new StoreException(
+                    "the Raft snapshot in " + file.getParent()
+                            + " is encrypted, but this member was not given the pool's keys",
+                    null);
+        }
+        try {
+            return values.ring().openParcel(Files.readAllBytes(file));
+        } catch (IOException | PoolKeyException | EncodingException e) {
+            throw new StoreException("cannot read the Raft snapshot in " + file.getParent() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Rewrites a file with its values in this member's stored form. */
+    private void rewrite(Family family, Path from, DataKey copyKey, Path to) throws RocksDBException {
+        try (NativeHandles handles = new NativeHandles()) {
+            SstFileReader reader = handles.own(new SstFileReader(handles.own(new Options())));
+            reader.open(from.toString());
+            ReadOptions reads = handles.own(new ReadOptions()).setFillCache(false);
+            SstFileReaderIterator entries = handles.own(reader.newIterator(reads));
+            SstFileWriter writer = handles.own(
+                    new SstFileWriter(RocksTuning.exportedWrites(handles), RocksTuning.exportedFile(handles)));
+            writer.open(to.toString());
+            for (entries.seekToFirst(); entries.isValid(); entries.next()) {
+                byte[] key = entries.key();
+                byte[] value = entries.value();
+                writer.put(key, values.seal(family, key, copyKey == null ? value : copyKey.open(key, value)));
+            }
+            entries.status();
+            writer.finish();
+        }
+    }
+
+    /** RocksDB moves the files that it ingests, so a link preserves the original. */
+    private static void linkOrCopy(Path file, Path link) throws IOException {
+        try {
+            Files.createLink(link, file);
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            Files.copy(file, link);
+        }
+    }
+
+    private static Family familyOf(String name) {
+        for (Family family : Family.values()) {
+            if (name.startsWith(family.diskName() + "-") && name.endsWith(FileExports.SUFFIX)) {
+                return family;
+            }
+        }
+        throw new StoreException("not an exported file: " + name, null);
+    }
+}

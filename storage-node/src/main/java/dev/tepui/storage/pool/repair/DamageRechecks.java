@@ -1,0 +1,109 @@
+package dev.tepui.storage.pool.repair;
+
+import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.pool.damage.Incident;
+import dev.tepui.storage.pool.damage.Incident.Stage;
+import dev.tepui.storage.pool.damage.Incidents;
+import dev.tepui.storage.pool.placement.Scheduler;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
+
+/** Reads the data of open incidents again, on a thread of its own, and records the results. Thread-safe. */
+final class DamageRechecks implements AutoCloseable {
+    private static final long SUSPECTED_MILLIS = 1_000;
+    private static final long READ_ERROR_MILLIS = 5_000;
+
+    /** Corruption rarely ends, and each check reads a whole file. */
+    private static final long CORRUPTION_MILLIS = 600_000;
+
+    /** @param hasWithdrawnLog whether one of the withdrawn incidents was in the Raft log */
+    record Result(boolean hasWithdrawn, boolean hasWithdrawnLog) {}
+
+    private final ReplicaRepairs.Parts parts;
+    private final Incidents incidents;
+    private final Scheduler scheduler;
+    private final ExecutorService thread;
+
+    /** When each file of an open incident was last read. Accessed by the thread. */
+    private final Map<Path, Long> checkedMillis = new HashMap<>();
+
+    DamageRechecks(ReplicaRepairs.Parts parts) {
+        this.parts = parts;
+        incidents = parts.members().directory().incidents();
+        scheduler = parts.members().scheduler();
+        thread = scheduler.machine().newPool("damage-recheck", 1, Integer.MAX_VALUE);
+    }
+
+    CompletionStage<Result> runDue() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    List<Incident> open = incidents.all().stream()
+                            .filter(incident -> incident.stage().isOpenToReview())
+                            .toList();
+                    checkedMillis
+                            .keySet()
+                            .retainAll(open.stream()
+                                    .map(incident -> incident.damage().file())
+                                    .collect(Collectors.toCollection(HashSet::new)));
+                    return check(open.stream().filter(this::isDue).toList());
+                },
+                thread);
+    }
+
+    CompletionStage<Result> run(List<Incident> some) {
+        return CompletableFuture.supplyAsync(() -> check(some), thread);
+    }
+
+    private boolean isDue(Incident incident) {
+        long periodMillis = incident.stage() == Stage.SUSPECTED
+                ? SUSPECTED_MILLIS
+                : incident.damage().isReadError() ? READ_ERROR_MILLIS : CORRUPTION_MILLIS;
+        Long last = checkedMillis.get(incident.damage().file());
+        return last == null || scheduler.nowMillis() - last >= periodMillis;
+    }
+
+    /** A check that fails for another reason, such as a lack of descriptors, changes nothing and is repeated. */
+    private Result check(List<Incident> some) {
+        List<Incident> withdrawn = new ArrayList<>();
+        try {
+            for (Incident incident : some) {
+                Damage damage = incident.damage();
+                if (incidents.tryWithdraw(damage, read(damage))) {
+                    withdrawn.add(incident);
+                }
+                checkedMillis.put(damage.file(), scheduler.nowMillis());
+            }
+        } catch (StoreException e) {
+            if (withdrawn.isEmpty()) {
+                throw e;
+            }
+        }
+        parts.store().resumeCompactions();
+        return new Result(!withdrawn.isEmpty(), withdrawn.stream().anyMatch(Incident::isInLog));
+    }
+
+    /** This process has read the member's own records and keys, or it would not have started. */
+    private Optional<Damage> read(Damage damage) {
+        if (damage.extent() == Damage.Extent.DIRECTORY) {
+            return Optional.empty();
+        }
+        return damage.isInStore()
+                ? parts.store().recheck(damage)
+                : parts.members().consensus().recheck(damage);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}
