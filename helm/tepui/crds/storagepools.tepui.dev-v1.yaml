@@ -2375,6 +2375,10 @@ spec:
                           items:
                             type: "string"
                           type: "array"
+                        unreachableSince:
+                          description: "The time since which the member has been unreachable\
+                            \ during the repair."
+                          type: "string"
                       type: "object"
                     type: "array"
                   groups:

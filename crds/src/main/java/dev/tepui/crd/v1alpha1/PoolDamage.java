@@ -34,10 +34,32 @@ public record PoolDamage(
         String obstacle,
 
         @JsonPropertyDescription("The time at which the repair finished.")
-        String repairedAt) {
+        String repairedAt,
+
+        @JsonPropertyDescription("The time since which the member has been unreachable during the repair.")
+        String unreachableSince) {
 
     public PoolDamage {
         groups = groups == null ? List.of() : List.copyOf(groups);
         tables = tables == null ? List.of() : List.copyOf(tables);
+    }
+
+    /** Damage on a member that is reachable. */
+    public PoolDamage(
+            String member,
+            String file,
+            List<Integer> groups,
+            List<String> tables,
+            String foundBy,
+            String foundAt,
+            String state,
+            String obstacle,
+            String repairedAt) {
+        this(member, file, groups, tables, foundBy, foundAt, state, obstacle, repairedAt, null);
+    }
+
+    /** Returns a copy with that time. */
+    public PoolDamage withUnreachableSince(String time) {
+        return new PoolDamage(member, file, groups, tables, foundBy, foundAt, state, obstacle, repairedAt, time);
     }
 }

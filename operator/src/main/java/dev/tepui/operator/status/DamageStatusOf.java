@@ -5,6 +5,7 @@ import dev.tepui.crd.v1alpha1.PoolDamage;
 import dev.tepui.crd.v1alpha1.PoolIntegrity;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.plan.QuorumLoss;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,13 +24,16 @@ final class DamageStatusOf {
     private DamageStatusOf() {}
 
     /** The most urgent damage comes first. A repair stays listed until later ones displace it. */
-    static List<PoolDamage> compute(IntegrityReports reports, PoolIntegrity before) {
+    static List<PoolDamage> compute(IntegrityReports reports, PoolIntegrity before, Instant now) {
         List<PoolDamage> reported = reports.members().entrySet().stream()
                 .flatMap(member -> member.getValue().damage().stream().map(damage -> entry(member.getKey(), damage)))
                 .toList();
         Stream<PoolDamage> remembered = before.damage().stream()
                 .filter(damage -> isRepaired(damage) || reports.silent().contains(damage.member()))
-                .filter(damage -> reported.stream().noneMatch(other -> isSame(damage, other)));
+                .filter(damage -> reported.stream().noneMatch(other -> isSame(damage, other)))
+                .map(damage -> isRepaired(damage) || damage.unreachableSince() != null
+                        ? damage
+                        : damage.withUnreachableSince(StatusTimes.ofMillis(now.toEpochMilli())));
         List<PoolDamage> all = Stream.concat(reported.stream(), remembered)
                 .sorted(Comparator.comparing(PoolDamage::foundAt).thenComparing(PoolDamage::toString))
                 .toList();

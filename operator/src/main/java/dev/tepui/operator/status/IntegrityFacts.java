@@ -11,6 +11,7 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.NameList;
 import dev.tepui.operator.plan.QuorumLoss;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 /** The conditions {@code DataVerified}, {@code DataDamaged} and {@code StorageFailing}. */
 public final class IntegrityFacts {
     private static final String RESTORE_RUNBOOK = " See docs/integrity.md#damage-without-another-copy.";
+
+    /** A member restarts for some repairs, which can take this long with Kubernetes' backoff. */
+    static final Duration RESTART_TIME = Duration.ofMinutes(3);
 
     private IntegrityFacts() {}
 
@@ -44,7 +48,7 @@ public final class IntegrityFacts {
         if (status == null) {
             return List.of();
         }
-        Optional<Fact> damage = divergence(status).or(() -> damage(status, reports, pool.getQuorumLoss() == null));
+        Optional<Fact> damage = divergence(status).or(() -> damage(status, pool.getQuorumLoss() == null, now));
         Optional<Fact> verified = damage.map(
                         fact -> Fact.isFalse(ConditionType.DATA_VERIFIED, fact.reason(), fact.message()))
                 .or(() -> observed.members().isEmpty()
@@ -69,7 +73,7 @@ public final class IntegrityFacts {
                                 + " See docs/integrity.md#divergence-without-a-majority.");
     }
 
-    private static Optional<Fact> damage(PoolIntegrity status, IntegrityReports reports, boolean hasQuorum) {
+    private static Optional<Fact> damage(PoolIntegrity status, boolean hasQuorum, Instant now) {
         List<PoolDamage> unrepaired = status.damage().stream()
                 .filter(damage -> !DamageStatusOf.isRepaired(damage))
                 .toList();
@@ -87,7 +91,10 @@ public final class IntegrityFacts {
                     ConditionReason.NO_OTHER_COPY,
                     found + " The pool has no other copy" + action + RESTORE_RUNBOOK + more);
         }
-        if (reports.silent().contains(worst.member())) {
+        if (worst.unreachableSince() != null
+                && StatusTimes.parse(worst.unreachableSince())
+                        .plus(RESTART_TIME)
+                        .isBefore(now)) {
             return damaged(
                     ConditionReason.REPAIR_BLOCKED, found + " The member does not report its repair now." + more);
         }
@@ -95,8 +102,10 @@ public final class IntegrityFacts {
             return damaged(ConditionReason.REPAIR_BLOCKED, found + " See the condition QuorumLost." + more);
         }
         if (Damage.REPAIRING.equals(worst.state())) {
-            return damaged(
-                    ConditionReason.REPAIRING_DAMAGE, found + " The member is repairing it from the others." + more);
+            String state = worst.unreachableSince() == null
+                    ? " The member is repairing it from the others."
+                    : " The member is unreachable, which is normal while it restarts for the repair.";
+            return damaged(ConditionReason.REPAIRING_DAMAGE, found + state + more);
         }
         String obstacle = worst.obstacle() == null ? "" : " " + worst.obstacle();
         return damaged(ConditionReason.REPAIR_BLOCKED, found + " The repair is waiting." + obstacle + more);

@@ -67,7 +67,7 @@ public final class IntegrityStatusOf {
                 verifiedAt,
                 mostUrgent(groups),
                 volumes,
-                DamageStatusOf.compute(reports, before),
+                DamageStatusOf.compute(reports, before, now),
                 DamageStatusOf.tablesToRestore(reports, before),
                 request);
     }

@@ -148,6 +148,9 @@ class IntegrityStatusOfTest {
         damage.put(1, List.of(damage(7, Damage.REPAIRING)));
         assertThat(reconcile()).containsExactly("RepairingDamage");
         unreachable = Set.of(1);
+        assertThat(reconcile()).doesNotContain("RepairBlocked");
+        assertThat(condition(DATA_DAMAGED)).startsWith("True RepairingDamage");
+        now += IntegrityFacts.RESTART_TIME.toMillis() + 1_000;
         reconcile();
         assertThat(condition(DATA_DAMAGED)).startsWith("True RepairBlocked");
 
