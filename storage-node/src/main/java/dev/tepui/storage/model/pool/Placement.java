@@ -158,7 +158,8 @@ public record Placement(
         return (change != null && change.waiting().contains(group) ? change.former() : members).cell(cellOf(group));
     }
 
-    private List<Member> formerVoters(int group) {
+    /** The voters that a moving group is leaving; otherwise its voters. */
+    public List<Member> formerVoters(int group) {
         return isMoving(group)
                 ? formerMembers().cell(group == CATALOGUE ? 0 : place(group).from())
                 : voters(group);

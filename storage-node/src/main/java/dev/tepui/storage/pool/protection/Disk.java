@@ -15,7 +15,7 @@ public record Disk(long totalBytes, long freeBytes, boolean low, boolean nearlyL
     /** Deletions, log tails and compactions never need more, so a large volume does not reserve a tenth of its size. */
     private static final long WORKING_BYTES = 20L << 30;
 
-    /** A larger reserve holds the Raft snapshots of larger groups. */
+    /** A larger reserve holds the log that grows while a larger group is copied. */
     private static final int LARGE_VOLUME_SHARE = 32;
 
     private static final long RESERVE_MAX_BYTES = 80L << 30;

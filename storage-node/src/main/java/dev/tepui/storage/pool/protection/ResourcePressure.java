@@ -133,13 +133,17 @@ public final class ResourcePressure {
 
     /**
      * Returns whether a group must accept no more data, because it would lose quorum if its voters with low volumes
-     * filled up.
+     * filled up. A moving group needs the volumes at both ends.
      */
     public boolean areDisksTooLowFor(int group) {
         if (volumes.members().isEmpty()) {
             return false;
         }
-        List<Member> voters = parts.placement().get().voters(group);
+        Placement placement = parts.placement().get();
+        return lacksRoomyMajority(placement.voters(group)) || lacksRoomyMajority(placement.formerVoters(group));
+    }
+
+    private boolean lacksRoomyMajority(List<Member> voters) {
         long roomy = voters.stream()
                 .filter(voter -> !volumes.members().contains(voter))
                 .count();

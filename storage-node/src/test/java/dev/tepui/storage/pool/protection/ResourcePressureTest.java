@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.logging.Handler;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,8 +35,8 @@ class ResourcePressureTest {
     private static final long LOW = 99;
     private static final long ROUND_MILLIS = 2_500;
     private static final MemberList MEMBERS = MemberList.parse("a/a0,a/a1,b/b0,b/b1,c/c0,c/c1", 8010);
-    private static final Placement PLACEMENT = Placement.initial(MEMBERS, 2);
 
+    private Placement placement = Placement.initial(MEMBERS, 2);
     private final VirtualTime time = new VirtualTime();
     private final FakeNetwork network = new FakeNetwork(time, Seed.random(ResourcePressureTest.class), new Faults());
     private final Map<String, Long> free = new HashMap<>();
@@ -49,7 +50,7 @@ class ResourcePressureTest {
             ResourcePressure.Volume volume = new ResourcePressure.Volume(
                     () -> TOTAL, () -> free.getOrDefault(member.host(), TOTAL), Disk.AUTOMATIC_RESERVE);
             ResourcePressure disks = new ResourcePressure(new ResourcePressure.Parts(
-                    () -> PLACEMENT, member, messenger, time, volume, () -> vectors.contains(member.host())));
+                    () -> placement, member, messenger, time, volume, () -> vectors.contains(member.host())));
             MessageDispatcher messages = new MessageDispatcher();
             disks.registerHandlers(messages);
             messenger.handle(messages);
@@ -74,6 +75,18 @@ class ResourcePressureTest {
         assertTooLow(0, true);
         assertTooLow(Replica.CATALOGUE, true);
         assertTooLow(1, false);
+    }
+
+    @Test
+    void shouldProtectTheVolumesThatAGroupIsLeavingUntilItHasArrived() {
+        free.put("a0", LOW);
+        free.put("b0", LOW);
+
+        placement = placement.first().moving(0, 1);
+        assertTooLow(0, true);
+
+        placement = placement.arrived(0, 1);
+        assertTooLow(0, false);
     }
 
     @Test
