@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.Env;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -383,9 +384,20 @@ final class LogStore implements AutoCloseable {
         }
     }
 
+    /** Rewriting entries needs space. Without it, a blob file is deleted only when all its entries are purged. */
     private Void compactEntries(RocksDB db) throws RocksDBException {
+        ColumnFamilyHandle entries = family(Part.ENTRIES);
+        boolean hasRoom =
+                directory.toFile().getUsableSpace() > db.getLongProperty(entries, "rocksdb.total-blob-file-size");
+        if (hasRoom != db.getOptions(entries).enableBlobGarbageCollection()) {
+            db.setOptions(
+                    entries,
+                    MutableColumnFamilyOptions.builder()
+                            .setEnableBlobGarbageCollection(hasRoom)
+                            .build());
+        }
         try {
-            db.compactRange(family(Part.ENTRIES), null, null, dropping);
+            db.compactRange(entries, null, null, dropping);
         } catch (RocksDBException e) {
             if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
                 throw e;
