@@ -39,7 +39,9 @@ public final class FailedStarts {
             incidents.confirm(damage, failure.getMessage());
             return true;
         }
-        if (verdict == 2 && incidents.hasOtherCopies() && part != Extent.LOG) {
+        // An unreadable store may have come back since the last verdict.
+        boolean canSetAside = damage.isReadError() ? !new Quarantine(incidents).hasUnreadableStore() : verdict == 2;
+        if (canSetAside && incidents.hasOtherCopies() && part != Extent.LOG) {
             incidents.reportUnusable(damage, failure.getMessage());
             return true;
         }

@@ -37,7 +37,8 @@ public record Quarantine(Incidents incidents) {
      * @param allParts everything that makes the data directory that of a member
      */
     public void prepare(Path store, Path keys, List<Path> allParts) throws IOException {
-        if (incidents.tryLoad() && hasUnreadableStore()) {
+        boolean isFirstAttempt = incidents.tryLoad();
+        if (hasUnreadableStore() && (isFirstAttempt || isReadableAgain())) {
             bringBack(store, keys);
         }
         List<Incident> unusable = incidents.in(Stage.UNUSABLE);
@@ -70,6 +71,12 @@ public record Quarantine(Incidents incidents) {
         DirectoryTrees.delete(store);
         copyFiles(unreadable().resolve(keys.getFileName()), keys);
         DurableFiles.rename(unreadable().resolve(store.getFileName()), store);
+        DirectoryTrees.delete(unreadable().resolve(keys.getFileName()));
+        for (Path directory : List.of(unreadable(), root())) {
+            if (DirectoryTrees.list(directory).isEmpty()) {
+                Files.delete(directory);
+            }
+        }
         LOG.warn("trying the store that was set aside again directory={}", store);
         incidents.advance(
                 incident ->

@@ -89,6 +89,7 @@ class QuarantineTest {
 
         assertThat(root.resolve("store").toFile().list()).containsExactly("items");
         assertThat(root.resolve("keys/items-1")).hasContent("key");
+        assertThat(root.resolve("damaged")).doesNotExist();
         assertThat(incidents.in(Incident.Stage.CONFIRMED))
                 .as("until the recheck")
                 .hasSize(1);
@@ -114,8 +115,17 @@ class QuarantineTest {
             attempt(incidents);
         }
 
-        assertThat(root.resolve("damaged").toFile().list()).containsExactly("unreadable");
         restart();
+        assertThat(damage.file()).hasContent("data");
+        assertThat(root.resolve("damaged")).doesNotExist();
+    }
+
+    @Test
+    void shouldBringAStoreBackInTheSameProcessIfThatHasNotStartedWithoutIt() {
+        Incidents incidents = failToStart(unreadable());
+
+        attempt(incidents);
+
         assertThat(damage.file()).hasContent("data");
     }
 
