@@ -29,7 +29,7 @@ public final class ExitCode {
      * The data directory belongs to another member or pool, has a newer format, or is damaged.
      *
      * <p>Check the log. Run the version that wrote the directory, or reattach the member's own volume. With several
-     * zones, the next start [repairs damage](../integrity.md).
+     * zones, a member [repairs damage](../integrity.md) instead of exiting.
      */
     static final int DATA = 65;
 
@@ -41,8 +41,8 @@ public final class ExitCode {
     static final int PORT = 69;
 
     /**
-     * An unexpected error occurred, or one that requires a restart: a failed replica, a stalled thread, a repair of
-     * damaged files, or fencing by a [forced recovery](../quorum-loss.md).
+     * An unexpected error occurred, or one that requires a restart: a failed or stuck replica, a stalled thread, a
+     * repair of damaged files, or fencing by a [forced recovery](../quorum-loss.md).
      *
      * <p>Check the log. Kubernetes restarts the member.
      */

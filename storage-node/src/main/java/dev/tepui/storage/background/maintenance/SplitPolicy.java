@@ -57,7 +57,7 @@ public final class SplitPolicy {
                 - placement.layout().count();
     }
 
-    /** On a large volume, a group may grow while its Raft snapshot fits into half of the reserve. */
+    /** On a large volume, a group may be larger, because the reserve holds more writes while the group is copied. */
     static long groupBytesMax(long reserveBytes) {
         return Math.clamp(reserveBytes / 2, SMALL_GROUP_BYTES, LARGE_GROUP_BYTES);
     }
