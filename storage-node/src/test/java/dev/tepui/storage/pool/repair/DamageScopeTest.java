@@ -66,6 +66,21 @@ class DamageScopeTest {
                 .containsExactly(group);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"20000 | [1]", "0 | [0, 1, 2, 3]"})
+    void shouldDiscardAllGroupsForLevelZeroButCopyTheReadableOnes(int firstUnreadable, String unreadable) {
+        Store.Range file = new Store.Range(Family.ITEMS, StoreLayout.itemsFrom(7, 0), StoreLayout.itemsFrom(7, 65_000));
+        Store.Range block = new Store.Range(
+                Family.ITEMS, StoreLayout.itemsFrom(7, firstUnreadable), StoreLayout.itemsFrom(7, firstUnreadable + 9));
+        Damage damage = new Damage(Damage.Extent.STORE, Damage.Finder.SCRUB, Path.of("1.sst"), file, block);
+        DamageScope scope = new DamageScope(replicas, LAYOUT);
+
+        assertThat(scope.groups(damage)).containsExactly(-1, 0, 1, 2, 3);
+        assertThat(scope.unreadableGroups(damage)).hasToString(unreadable);
+    }
+
     private List<Integer> groups(Family family, byte[] from, byte[] to) {
         Store.Range range = new Store.Range(family, from, to);
         return new DamageScope(replicas, LAYOUT)

@@ -99,7 +99,12 @@ public final class PoolIntegrity {
 
     /** Makes a random range unreadable, in a file that spans a wider one. Does nothing if it picks an empty family. */
     public void damage(SimulatedMember member) {
-        damage(member, Damage.Cause.CORRUPTION);
+        damage(member, world.loop.pick(FAMILIES), Damage.Cause.CORRUPTION);
+    }
+
+    /** The same for a range of items. */
+    public void damageItems(SimulatedMember member) {
+        damage(member, Family.ITEMS, Damage.Cause.CORRUPTION);
     }
 
     /** Makes reads of a random range or of the whole store fail, until {@link #endReadErrors}. */
@@ -110,7 +115,7 @@ public final class PoolIntegrity {
                     .set(new Damage(Damage.Extent.STORE, Damage.Finder.REQUEST, newFile(member))
                             .withCause(Damage.Cause.READ_ERROR));
         } else {
-            damage(member, Damage.Cause.READ_ERROR);
+            damage(member, world.loop.pick(FAMILIES), Damage.Cause.READ_ERROR);
         }
     }
 
@@ -144,8 +149,7 @@ public final class PoolIntegrity {
         return member.directory().toAbsolutePath().resolve("store/db/" + world.loop.nowMicros() + ".sst");
     }
 
-    private void damage(SimulatedMember member, Damage.Cause cause) {
-        Family family = world.loop.pick(FAMILIES);
+    private void damage(SimulatedMember member, Family family, Damage.Cause cause) {
         List<byte[]> keys = keys(member, family);
         if (keys.isEmpty()) {
             return;

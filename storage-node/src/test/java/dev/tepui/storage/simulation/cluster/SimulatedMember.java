@@ -79,6 +79,8 @@ public final class SimulatedMember {
         if (world.setup.isShared()) {
             variables.put("TEPUI_ACCESS_FILE", world.accessFile().toString());
         }
+        // The default is a share of the volume, and a nearly full one has only kilobytes.
+        variables.put("TEPUI_ARCHIVE_BACKLOG_BYTES", Long.toString(10L << 30));
         variables.putAll(world.setup.variables());
         Configuration configuration = Configuration.from(variables);
         process = new SimulatedProcess(world.loop, host, () -> clockAheadMillis);

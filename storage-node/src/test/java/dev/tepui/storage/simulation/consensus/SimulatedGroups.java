@@ -105,6 +105,16 @@ public final class SimulatedGroups {
                 .anyMatch(current -> current.voters().containsKey(address));
     }
 
+    /** Whether a member votes in a group. */
+    public boolean isVoter(String address, int group) {
+        return history(group).membersAt(history(group).committed).voters().containsKey(address);
+    }
+
+    /** Whether every member has purged entries of a group, so that its log cannot replace its store. */
+    public boolean hasPurged(int group) {
+        return disks.values().stream().allMatch(disk -> disk.get(group).purged > 0);
+    }
+
     /** Deletes the logs of a member that is not running. */
     public void eraseDisk(String address) {
         disks.remove(address);

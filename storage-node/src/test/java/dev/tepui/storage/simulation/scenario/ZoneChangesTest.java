@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ZoneChangesTest {
     private static final Setup TWO_CELLS = new Setup(1, 2, 4, PoolVersion.NEWEST, Map.of());
 
+    private static final Setup ONE_CELL = new Setup(1, 1, 2, PoolVersion.NEWEST, Map.of());
+
     @TempDir
     private Path directory;
 
@@ -56,6 +58,57 @@ class ZoneChangesTest {
             writeAndCheck(region);
             pool.integrity().awaitVerified();
         });
+    }
+
+    /** No request reads the bad block, so only the verification of the last copy can find it in time. */
+    @Test
+    void shouldRepairTheLastCopyBeforeTheOthersAreRemoved() {
+        Scripts.run(directory, ONE_CELL, world -> {
+            Region region = withTable(world);
+            SimulatedPool pool = region.pool();
+            pool.integrity().damageItems(member(pool, "b0"));
+
+            pool.changeZones(List.of("b"), () -> false);
+
+            pool.integrity().awaitRepaired();
+            writeAndCheck(region);
+        });
+    }
+
+    @Test
+    void shouldRepairANewMemberDuringAChangeFromOneZone() {
+        Scripts.run(directory, ONE_CELL, world -> {
+            Region region = withTable(world);
+            SimulatedPool pool = region.pool();
+            pool.changeZones(List.of("b"), () -> false);
+
+            pool.changeZones(List.of("b", "d", "e"), () -> {
+                world.await("two voters", () -> pool.groups().isVoter("d0:8010", 0));
+                // The change cannot finish without this member.
+                member(pool, "e0").crash();
+                pool.integrity().damageItems(member(pool, "d0"));
+                pool.integrity().requestPass();
+                world.await(
+                        "the verdict",
+                        () -> member(pool, "d0")
+                                .status()
+                                .at("/integrity/damage/0/state")
+                                .asText()
+                                .equals("Repairing"));
+                member(pool, "e0").start();
+                return false;
+            });
+
+            pool.integrity().awaitVerified();
+            writeAndCheck(region);
+        });
+    }
+
+    private static SimulatedMember member(SimulatedPool pool, String host) {
+        return pool.members().stream()
+                .filter(member -> member.host().equals(host))
+                .findAny()
+                .orElseThrow();
     }
 
     private Region withTable(World world) {

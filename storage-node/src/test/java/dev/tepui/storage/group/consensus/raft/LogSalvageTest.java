@@ -103,6 +103,37 @@ class LogSalvageTest {
     }
 
     @Test
+    void shouldRestoreLostGroupsWhenTheLogThatWasSetAsideIsReadableAgain() throws IOException {
+        Path current = member.directory.resolve("log/CURRENT");
+        pool.kill(member);
+        byte[] intact = Files.readAllBytes(current);
+        DamagedFiles.flipMiddleByte(current);
+        assertThat(trySalvage(true)).isTrue();
+        assertThat(restore()).isEmpty();
+
+        Files.write(member.directory.resolve("aside/log/CURRENT"), intact);
+
+        assertThat(restore()).containsExactlyInAnyOrder(0, 1);
+        assertComplete();
+    }
+
+    /** The group has voted and accepted entries since, which the earlier log lacks. */
+    @Test
+    void shouldNotRestoreAGroupThatHasRunSince() throws IOException {
+        member.store.flush();
+        killAndDamage(".blob");
+        assertThat(trySalvage(true)).isTrue();
+        pool.start(member, List.of());
+        pool.put(1, "later", "entry");
+        pool.kill(member);
+
+        assertThat(restore()).isEmpty();
+
+        assertComplete();
+        assertThat(member.machines.get(1).read("later")).isEqualTo("entry");
+    }
+
+    @Test
     void shouldRejectAnEntryThatDiffersFromTheLeadersChecksum() {
         Replica.Status status = replica().status();
         AppendEntriesRequest append = AppendEntriesRequest.newBuilder()
@@ -142,8 +173,15 @@ class LogSalvageTest {
     }
 
     private boolean trySalvage(boolean mayLoseGroups) {
-        return new LogSalvage(settings, group -> new RegisterMachine(member.store, group).applied())
-                .tryReplace(() -> member.directory.resolve("aside"), mayLoseGroups);
+        return salvage().tryReplace(() -> member.directory.resolve("aside"), mayLoseGroups);
+    }
+
+    private Set<Integer> restore() {
+        return salvage().restoreFrom(member.directory.resolve("aside/log"), () -> member.directory.resolve("interim"));
+    }
+
+    private LogSalvage salvage() {
+        return new LogSalvage(settings, group -> new RegisterMachine(member.store, group).applied());
     }
 
     private void assertComplete() {
