@@ -100,8 +100,13 @@ final class ReplicaSupervision implements AutoCloseable {
         Set<Integer> poisoned = stopped.entries().keySet();
         List<Integer> expected = new ArrayList<>(membership.localGroups());
         expected.removeAll(poisoned);
+        List<Replica> stalled = withoutProgress(expected);
         Readiness readiness = Readiness.of(membership.phase(), expected, replicas, catchUp::wasCaughtUp)
-                .withoutProgress(withoutProgress(expected), members.consensus().diskHealth())
+                .withoutProgress(
+                        stalled.stream().map(Replica::group).toList(),
+                        stalled.stream()
+                                .anyMatch(replica -> replica.isWithdrawn()
+                                        || !replica.progress().isStuck()))
                 .withStopped(poisoned)
                 .withDamage(repairs.isPending())
                 .withDisk(members.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
@@ -112,11 +117,10 @@ final class ReplicaSupervision implements AutoCloseable {
         return expected.stream().allMatch(locals::serves) ? readiness.servingReads() : readiness;
     }
 
-    private List<Integer> withoutProgress(List<Integer> groups) {
+    private List<Replica> withoutProgress(List<Integer> groups) {
         return groups.stream()
                 .flatMap(group -> members.consensus().replica(group).stream())
                 .filter(replica -> replica.progress() != Replica.Progress.NORMAL)
-                .map(Replica::group)
                 .toList();
     }
 

@@ -91,16 +91,15 @@ public record Readiness(List<String> reasons, boolean lacksOnlyLeaders, boolean 
     }
 
     /**
-     * Returns the result for a node whose replicas of these groups apply nothing although they should. A stalled disk
-     * explains that, and {@link #withDisk} decides about the Service then.
+     * Returns the result for a node whose replicas of these groups apply nothing although they should.
+     *
+     * @param isReplaced whether other members serve the groups, so that the node can leave the Service
      */
-    public Readiness withoutProgress(List<Integer> groups, DiskHealth disk) {
-        return groups.isEmpty() || disk.isStalled()
+    public Readiness withoutProgress(List<Integer> groups, boolean isReplaced) {
+        Readiness result = groups.isEmpty()
                 ? this
-                : new Readiness(Stream.concat(
-                                groups.stream().map(group -> Replica.nameOf(group) + " makes no progress"),
-                                reasons.stream())
-                        .toList());
+                : stillInService(groups.stream().map(group -> Replica.nameOf(group) + " makes no progress"));
+        return isReplaced ? new Readiness(result.reasons) : result;
     }
 
     /** Returns the result for a node on which poison entries have stopped these groups. It serves the others. */

@@ -83,4 +83,14 @@ class ServiceReadinessTest {
                         .ready())
                 .isFalse();
     }
+
+    @Test
+    void shouldLeaveTheServiceForAStuckReplicaOnlyIfOthersServeItsGroup() {
+        Readiness ready = new Readiness(List.of());
+
+        assertThat(ready.withoutProgress(List.of(), false).ready()).isTrue();
+        assertThat(ready.withoutProgress(List.of(3), true)).isEqualTo(Readiness.not("group 3 makes no progress"));
+        assertThat(ready.withoutProgress(List.of(3), false))
+                .isEqualTo(new Readiness(List.of("group 3 makes no progress"), true));
+    }
 }

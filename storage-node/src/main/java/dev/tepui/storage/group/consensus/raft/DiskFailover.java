@@ -31,11 +31,17 @@ final class DiskFailover {
             .setErrorMsg(Participation.REASON)
             .build();
 
+    private static final DiskHealth STUCK =
+            new DiskHealth(DiskHealth.State.SLOW, ApplyWatch.STALLED_POLLS * DiskAssessment.POLL_MILLIS);
+
     private final Endpoint self;
     private final Collection<RaftReplica> replicas;
     private final PeerDisks peers;
     private final Map<RaftReplica, WithdrawalPolicy> policies = new HashMap<>();
     private volatile DiskHealth health = DiskHealth.HEALTHY;
+    /** What the other members see. A member with a stuck replica is no better leader than one with a slow disk. */
+    private volatile DiskHealth announced = DiskHealth.HEALTHY;
+
     private volatile boolean avoidsLeadership;
 
     /** The withdrawn replicas, by JRaft's name of their group. */
@@ -59,10 +65,11 @@ final class DiskFailover {
     /** Acts on one poll of the disk. One thread at a time calls it. */
     void update(DiskHealth own) {
         health = own;
-        Map<Endpoint, DiskHealth> others = peers.poll(own.isHealthy() ? Set.of() : otherVoters());
-        avoidsLeadership = others.values().stream().anyMatch(DiskHealth::isHealthy);
         replicas.forEach(RaftReplica::pollProgress);
-        if (own.isHealthy() && withdrawn.isEmpty() && replicas.stream().noneMatch(DiskFailover::isStuck)) {
+        announced = own.isHealthy() && replicas.stream().anyMatch(DiskFailover::isStuck) ? STUCK : own;
+        Map<Endpoint, DiskHealth> others = peers.poll(announced.isHealthy() ? Set.of() : otherVoters());
+        avoidsLeadership = others.values().stream().anyMatch(DiskHealth::isHealthy);
+        if (announced.isHealthy() && withdrawn.isEmpty()) {
             policies.clear();
             return;
         }
@@ -100,8 +107,9 @@ final class DiskFailover {
                 .toList();
         Participation byDisk = policies.computeIfAbsent(replica, absent -> new WithdrawalPolicy())
                 .poll(health, disks, voters.size(), replica.leader().isPresent());
-        // A stalled disk explains a stuck replica, and the policy knows whether the other voters are better off.
-        boolean cannotLead = isStuck(replica) && !health.isStalled() && voters.size() > 1;
+        // A stuck replica still accepts entries for a while, so one healthy voter can take over.
+        boolean cannotLead =
+                isStuck(replica) && !health.isStalled() && disks.stream().anyMatch(DiskHealth::isHealthy);
         return cannotLead && byDisk == Participation.FULL ? Participation.FOLLOWER : byDisk;
     }
 
@@ -112,7 +120,7 @@ final class DiskFailover {
     /** Returns the response to a poll of the disk or to a request that a withdrawn replica rejects; otherwise null. */
     Object respond(Object request) {
         if (request instanceof Envelope envelope) {
-            return envelope.kind() == Envelope.DISK_HEALTH ? PeerDisks.response(health) : null;
+            return envelope.kind() == Envelope.DISK_HEALTH ? PeerDisks.response(announced) : null;
         }
         boolean accepts = withdrawn.isEmpty()
                 || withdrawn.getOrDefault(groupOf(request), Participation.FULL).accepts(request);
