@@ -1,15 +1,21 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 
 /**
- * The queue of a replica's commits and callbacks. JRaft adds to it while it holds the group's lock, waits if it is
- * full, and takes that lock in some of its own callbacks. A full queue would therefore be a deadlock. Non-blocking.
+ * The queue of a replica's commits and callbacks. When the leader changes, JRaft waits for a slot while it holds the
+ * group's lock, which some of its own callbacks need. A full queue would therefore be a deadlock. Non-blocking.
  */
 record ApplyQueue(NodeImpl replica) {
-    /** Whether more entries may be accepted. The last quarter is for changes of the leader. */
-    boolean acceptsEntries() {
-        return hasFreeSlots(size() / 4);
+    /** Whether only the last quarter is free, which is kept for changes of the leader. */
+    boolean isCrowded() {
+        return !hasFreeSlots(size() / 4);
+    }
+
+    /** Each new commit index takes a slot. A later message repeats one that is left out. */
+    AppendEntriesRequest withoutCommitIfCrowded(AppendEntriesRequest request) {
+        return isCrowded() ? request.toBuilder().setCommittedIndex(0).build() : request;
     }
 
     /** An event keeps its slot until it has been handled. */

@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
@@ -78,7 +79,11 @@ final class GuardedProcessors {
                 return RpcFactoryHelper.responseFactory()
                         .newResponse(defaultResp(), RaftError.EBUSY, "the replica is behind or needs a Raft snapshot");
             }
-            return service.handleAppendEntriesRequest(request, done);
+            // A replica that is still starting has no queue, and rejects the request.
+            boolean runs =
+                    service instanceof NodeImpl node && node.getNodeState().isActive();
+            return service.handleAppendEntriesRequest(
+                    runs ? new ApplyQueue((NodeImpl) service).withoutCommitIfCrowded(request) : request, done);
         }
     }
 

@@ -202,13 +202,17 @@ final class JRaftStateMachine extends StateMachineAdapter {
         return true;
     }
 
-    /** Notifies a replica's state machine of a repeated heartbeat. Returns false unless it follows in that term. */
+    /**
+     * Notifies a replica's state machine of a repeated heartbeat. Returns false unless it follows in that term, and has
+     * applied the commit. JRaft may have missed that, and learns it only from an ordinary heartbeat.
+     */
     static boolean admitHeartbeat(NodeImpl replica, long term, long committed) {
         JRaftStateMachine machine = of(replica);
         boolean follows = machine != null
                 && machine.followedTerm == term
                 && replica.getNodeState() == State.STATE_FOLLOWER
-                && GroupServices.of(replica).term() == term;
+                && GroupServices.of(replica).term() == term
+                && JRaftFields.applier(replica).getLastAppliedIndex() >= committed;
         if (follows) {
             machine.leaderCommit = new LeaderCommit(committed, System.nanoTime());
         }

@@ -97,10 +97,8 @@ final class RaftPort implements AutoCloseable {
     }
 
     private static boolean admit(RaftServerService replica, AppendEntriesRequest request) {
-        NodeImpl node = (NodeImpl) replica;
         return JRaftStateMachine.admitEntries(replica, request)
-                && (request.getEntriesCount() == 0
-                        || FollowerBacklog.tryMakeRoom(node) && new ApplyQueue(node).acceptsEntries());
+                && (request.getEntriesCount() == 0 || FollowerBacklog.tryMakeRoom((NodeImpl) replica));
     }
 
     /** Sets a function that returns the response to a member's request, or null to pass it on. It must not block. */

@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A replica whose applying waits for the disk, on the real engine. */
 @Timeout(120)
 class StuckReplicaTest {
-    /** More than the slots of JRaft's apply queue, of which each commit takes one. */
-    private static final int WRITES = 1_200;
+    /** Enough to fill the last quarter of JRaft's apply queue, even if some commits share a message. */
+    private static final int FURTHER_WRITES = 600;
 
     @TempDir
     Path directory;
@@ -45,25 +47,40 @@ class StuckReplicaTest {
 
     /** JRaft held the group's lock while it waited for a slot, and the callback for the new leader needed that lock. */
     @Test
-    void shouldCatchUpAfterAChangeOfLeaderAndMoreCommitsThanItsQueueHolds() {
+    void shouldCatchUpAfterChangesOfLeaderAndMoreCommitsThanItsQueueHolds() {
         Member leader = pool.leader(0);
         Member stuck = pool.follower(0);
         Member other = pool.members.stream()
                 .filter(member -> member != leader && member != stuck)
                 .findAny()
                 .orElseThrow();
-        stuck.machines.get(0).disk = disk;
+        CompletableFuture<Void> firstRead = new CompletableFuture<>();
+        disk.thenRun(() -> firstRead.complete(null));
+        stuck.machines.get(0).disk = firstRead;
+        await().atMost(Pool.PATIENCE).until(() -> {
+            pool.put(0, "k", "waits");
+            return firstRead.getNumberOfDependents() > 0;
+        });
         pool.putMany(0, 1, 3);
         await().atMost(Pool.PATIENCE).until(() -> {
             leader.replica(0).transferLeadership(other.address);
             return other.replica(0).isLeader();
         });
 
-        for (int write = 0; write < WRITES; write++) {
-            if (!(Pool.propose(other, 0, "k=" + write) instanceof Replica.Applied)) {
-                pool.put(0, "k", Integer.toString(write));
-            }
+        // The replica takes the next entries and the callback from its queue together, and waits again.
+        await().atMost(Pool.PATIENCE).until(() -> stuck.replica(0).leader().equals(Optional.of(other.address)));
+        stuck.machines.get(0).disk = disk;
+        firstRead.complete(null);
+        ApplyQueue queue = new ApplyQueue(((RaftReplica) stuck.replica(0)).node());
+        while (!queue.isCrowded()) {
+            write(other);
         }
+        IntStream.range(0, FURTHER_WRITES).forEach(write -> write(other));
+        await().atMost(Pool.PATIENCE).until(() -> {
+            other.replica(0).transferLeadership(leader.address);
+            return stuck.replica(0).leader().equals(Optional.of(leader.address));
+        });
+        pool.put(0, "last", "write");
         disk.complete(null);
 
         pool.awaitEqualContent(0);
@@ -80,13 +97,19 @@ class StuckReplicaTest {
         leader.machines.get(0).disk = disk;
         stuck.propose("k=waits".getBytes(StandardCharsets.UTF_8));
 
-        pollUntil(failover, () -> stuck.progress().isStuck());
+        pollUntil(failover, stuck::isWithdrawn);
 
-        assertThat(stuck.isWithdrawn()).isTrue();
+        assertThat(stuck.progress().isStuck()).isTrue();
         pool.put(0, "k", "passes");
         disk.complete(null);
         pollUntil(failover, () -> !stuck.isWithdrawn());
         pool.awaitEqualContent(0);
+    }
+
+    private void write(Member leader) {
+        if (!(Pool.propose(leader, 0, "k=v") instanceof Replica.Applied)) {
+            pool.put(0, "k", "v");
+        }
     }
 
     private static void pollUntil(DiskFailover failover, BooleanSupplier condition) {
