@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.statemachine;
 
+import dev.tepui.storage.group.statemachine.state.Overlay;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
@@ -11,7 +12,6 @@ import dev.tepui.storage.model.encoding.ComparisonCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * One replica's part in the comparison of its group: the replicated {@link ComparisonState}, and at most one
@@ -36,14 +36,17 @@ public final class ComparedReplica {
     }
 
     void load() {
-        byte[] value = store.get(Family.CATALOGUE, key.array());
+        load(store.get(Family.CATALOGUE, key.array()));
+    }
+
+    private void load(byte[] value) {
         state = value == null ? ComparisonState.NONE : ComparisonCodec.getState(new BinaryReader(value));
     }
 
     /** Follows a batch that has written these keys of the catalogue's column family. */
-    void written(Set<Bytes> keys) {
-        if (keys.contains(key)) {
-            load();
+    void written(Overlay writes) {
+        if (writes.keys(Family.CATALOGUE).contains(key)) {
+            load(writes.get(Family.CATALOGUE, key.array()));
             snapshot().ifPresent(HeldSnapshot::release);
         }
     }

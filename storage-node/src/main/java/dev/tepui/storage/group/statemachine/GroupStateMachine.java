@@ -206,7 +206,10 @@ public final class GroupStateMachine implements StateMachine {
         return replies;
     }
 
-    /** Writes the entries' changes up to a position, and notifies the listeners. */
+    /**
+     * Writes the entries' changes up to a position, and notifies the listeners. A data group reads nothing after the
+     * write, because an only copy takes a failed read to mean that the entry has had no effect.
+     */
     private void save(Overlay overlay, Position last) {
         WriteBatch batch = overlay.toBatch();
         if (last != applied) {
@@ -221,7 +224,7 @@ public final class GroupStateMachine implements StateMachine {
         splitPreparation.written(batch);
         if (overlay.touches(Family.CATALOGUE)) {
             catalogue.load(overlay.keys(Family.CATALOGUE));
-            comparison.written(overlay.keys(Family.CATALOGUE));
+            comparison.written(overlay);
         }
         // Set after the catalogue is published, because a thread that waited for this position reads the catalogue
         // next.
@@ -259,6 +262,8 @@ public final class GroupStateMachine implements StateMachine {
             HashOwnership waiting = ownership.waiting(atMillis);
             if (!waiting.equals(ownership)) {
                 overlay.put(Family.STATISTICS, StoreLayout.ownership(shard.group()), waiting.encode());
+                // Otherwise a failure of a later entry would leave the mark only in memory.
+                save(overlay, position);
                 rules = rules(waiting);
             }
             return new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, "transactions are in progress");
