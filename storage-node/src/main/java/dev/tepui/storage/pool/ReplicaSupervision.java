@@ -55,7 +55,7 @@ final class ReplicaSupervision implements AutoCloseable {
         copy = new StateCopy(members, stopped, space);
         repairs = new ReplicaRepairs(new ReplicaRepairs.Parts(
                 members, parts.store(), space, locals, copy, router.admission().budget(), this::isWhole));
-        membership = new Membership(members, repairs);
+        membership = new Membership(members, repairs.sources());
         recovery = new ForcedRecovery(members, locals);
         poisonEntries = new PoisonEntries(members, stopped, copy, locals::catalogue);
         locals.onSplit(membership::onSplit);
@@ -108,7 +108,7 @@ final class ReplicaSupervision implements AutoCloseable {
                                 .anyMatch(replica -> replica.isWithdrawn()
                                         || !replica.progress().isStuck()))
                 .withStopped(poisoned)
-                .withDamage(repairs.isPending())
+                .withDamage(members.directory().incidents().isRepairPending())
                 .withDisk(members.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
         if (readiness.ready()) {
             return readiness;

@@ -213,6 +213,11 @@ public final class Incidents implements DamageReports {
                 || file.tryWrite(out -> out.putList(reported(), incident -> incident.put(out, root)));
     }
 
+    /** Whether damage is confirmed that other members can repair. */
+    public boolean isRepairPending() {
+        return hasOtherCopies() && reported().stream().anyMatch(Incident::isPresent);
+    }
+
     /** All incidents but the suspicions. */
     public List<Incident> reported() {
         return all.stream()

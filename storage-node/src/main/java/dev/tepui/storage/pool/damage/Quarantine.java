@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.damage;
 
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Damage.Extent;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
@@ -63,6 +64,12 @@ public record Quarantine(Incidents incidents) {
             if (incidents.in(Stage.SET_ASIDE).isEmpty()) {
                 delete();
             }
+        } else if (isFirstAttempt && incidents.in(Stage.SET_ASIDE).isEmpty() && Files.exists(root())) {
+            // The incidents were unreadable. Without one, the files would keep the space of their replacement for ever.
+            Damage unknown = new Damage(Extent.DIRECTORY, Damage.Finder.STARTUP, root());
+            incidents.report(unknown, "an earlier process has set files aside");
+            incidents.advance(
+                    incident -> incident.isPresent() && incident.damage().isSameAs(unknown), Stage.SET_ASIDE);
         }
     }
 

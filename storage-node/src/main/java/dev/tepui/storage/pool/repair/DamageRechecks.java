@@ -3,7 +3,6 @@ package dev.tepui.storage.pool.repair;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.pool.damage.Incident;
-import dev.tepui.storage.pool.damage.Incident.Stage;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.placement.Scheduler;
 import java.nio.file.Path;
@@ -20,11 +19,11 @@ import java.util.stream.Collectors;
 
 /** Reads the data of open incidents again, on a thread of its own, and records the results. Thread-safe. */
 final class DamageRechecks implements AutoCloseable {
-    private static final long SUSPECTED_MILLIS = 1_000;
-    private static final long READ_ERROR_MILLIS = 5_000;
+    /** Each check reads a whole file, so the pauses grow with the age of the incident. */
+    private static final long PAUSE_MIN_MILLIS = 1_000;
 
-    /** Corruption rarely ends, and each check reads a whole file. */
-    private static final long CORRUPTION_MILLIS = 600_000;
+    private static final long READ_ERROR_PAUSE_MAX_MILLIS = 60_000;
+    private static final long CORRUPTION_PAUSE_MILLIS = 600_000;
 
     /** @param hasWithdrawnLog whether one of the withdrawn incidents was in the Raft log */
     record Result(boolean hasWithdrawn, boolean hasWithdrawnLog) {}
@@ -65,9 +64,10 @@ final class DamageRechecks implements AutoCloseable {
     }
 
     private boolean isDue(Incident incident) {
-        long periodMillis = incident.stage() == Stage.SUSPECTED
-                ? SUSPECTED_MILLIS
-                : incident.damage().isReadError() ? READ_ERROR_MILLIS : CORRUPTION_MILLIS;
+        long ageMillis = scheduler.machine().epochMillis() - incident.foundAtMillis();
+        long periodMillis = incident.damage().isReadError()
+                ? Math.clamp(ageMillis / 4, PAUSE_MIN_MILLIS, READ_ERROR_PAUSE_MAX_MILLIS)
+                : CORRUPTION_PAUSE_MILLIS;
         Long last = checkedMillis.get(incident.damage().file());
         return last == null || scheduler.nowMillis() - last >= periodMillis;
     }

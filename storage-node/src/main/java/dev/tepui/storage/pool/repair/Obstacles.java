@@ -1,7 +1,7 @@
 package dev.tepui.storage.pool.repair;
 
 import dev.tepui.storage.pool.damage.Incident.Stage;
-import dev.tepui.storage.pool.repair.RepairPlan.Wait;
+import dev.tepui.storage.pool.repair.RepairPlanner.Wait;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,9 +42,8 @@ final class Obstacles {
         byStage.remove(stage);
     }
 
-    void clear(Stage stage, String reason) {
-        byStage.computeIfPresent(
-                stage, (same, obstacle) -> obstacle.step().reason().equals(reason) ? null : obstacle);
+    void clear(Stage stage, Wait ended) {
+        byStage.computeIfPresent(stage, (same, obstacle) -> obstacle.step().equals(ended) ? null : obstacle);
     }
 
     /** Whether confirmed damage could not be repaired even if it was this member's turn. */

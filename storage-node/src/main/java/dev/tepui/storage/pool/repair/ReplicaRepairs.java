@@ -4,12 +4,9 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Damage.Extent;
-import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.Store;
-import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incident.Stage;
@@ -20,12 +17,10 @@ import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.StateSources;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.poison.CommandSummary;
 import dev.tepui.storage.pool.poison.StateCopy;
-import dev.tepui.storage.pool.repair.RepairPlan.Act;
-import dev.tepui.storage.pool.repair.RepairPlan.Wait;
+import dev.tepui.storage.pool.repair.RepairPlanner.Act;
+import dev.tepui.storage.pool.repair.RepairPlanner.Wait;
 import dev.tepui.storage.task.Worker;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -34,9 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,11 +44,11 @@ import org.slf4j.LoggerFactory;
  *   <li>{@link DamageIsolation} keeps reads and leaderships away from data that has failed a read.
  *   <li>{@link DamageRechecks} reads it again, which confirms or withdraws the {@link Incident}.
  *   <li>{@link OtherCopies} has another member read its whole replica of each affected group.
- *   <li>When {@link RepairPlan} allows it, the data is read once more and then discarded.
+ *   <li>When {@link RepairPlanner} allows it, the data is read once more and then discarded.
  *   <li>The membership acquires the replicas that lack their state.
  * </ol>
  */
-public final class ReplicaRepairs implements Worker, StateSources {
+public final class ReplicaRepairs implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
     private static final long IDLE_MILLIS = 10_000;
     private static final long BUSY_MILLIS = 300;
@@ -79,12 +72,9 @@ public final class ReplicaRepairs implements Worker, StateSources {
     private final DamageIsolation isolation;
     private final DamageRechecks rechecks;
     private final Obstacles obstacles;
+    private final RepairSources sources;
     private final List<PeriodicTask> tasks;
     private final CompletableFuture<String> restartRequired = new CompletableFuture<>();
-    private final AtomicInteger stateCopies = new AtomicInteger();
-
-    /** The groups that may rejoin although files are set aside. */
-    private volatile Set<Integer> released = Set.of();
 
     public ReplicaRepairs(Parts parts) {
         this.parts = parts;
@@ -95,6 +85,7 @@ public final class ReplicaRepairs implements Worker, StateSources {
         isolation = new DamageIsolation(parts, copies);
         rechecks = new DamageRechecks(parts);
         obstacles = new Obstacles(members.scheduler()::nowMillis);
+        sources = new RepairSources(parts, copies, obstacles);
         tasks = List.of(
                 task("damage-isolation", isolation::run),
                 task("damage-recheck", () -> actAfter(rechecks.runDue())).withLongRuns(),
@@ -148,9 +139,8 @@ public final class ReplicaRepairs implements Worker, StateSources {
         return restartRequired;
     }
 
-    /** Whether damage is confirmed that other members can repair. */
-    public boolean isPending() {
-        return incidents.hasOtherCopies() && incidents.reported().stream().anyMatch(Incident::isPresent);
+    public StateSources sources() {
+        return sources;
     }
 
     /** Whether the group's replica has suspected or confirmed damage, for which a repair discards it. */
@@ -187,7 +177,7 @@ public final class ReplicaRepairs implements Worker, StateSources {
         Set<Integer> intact = new HashSet<>(running);
         intact.removeAll(isolation.damagedGroups());
         // A repair that cannot begin must not keep other members waiting for their turn.
-        boolean isRepairing = isPending()
+        boolean isRepairing = incidents.isRepairPending()
                 ? !obstacles.preventRepair()
                 : !incidents.in(Stage.REBUILDING).isEmpty();
         return new MemberHealth(running, intact, isRepairing);
@@ -195,51 +185,6 @@ public final class ReplicaRepairs implements Worker, StateSources {
 
     private List<Replica.Status> replicas() {
         return members.consensus().replicas().stream().map(Replica::status).toList();
-    }
-
-    @Override
-    public boolean mayRejoin(int group) {
-        // The catalogue lists the groups to verify.
-        return group == Replica.CATALOGUE
-                || released.contains(group)
-                || incidents.in(Stage.SET_ASIDE).isEmpty();
-    }
-
-    /** The sources take turns, because one may be too far behind. */
-    @Override
-    public CompletionStage<Void> copyState(int group, Consumer<Path> importer) {
-        return copies.poll().thenCompose(health -> {
-            List<Member> sources = health.intact(group);
-            if (sources.isEmpty()) {
-                obstacles.record(
-                        Stage.REBUILDING, new Wait(RepairPlan.NO_COPY.formatted(Replica.nameOf(group)), false));
-                return DONE;
-            }
-            obstacles.clear(Stage.REBUILDING);
-            Member source = sources.get(Math.floorMod(stateCopies.getAndIncrement(), sources.size()));
-            return copies.requiredIndex(group).thenCompose(index -> parts.copy().fetch(group, index, source, importer));
-        });
-    }
-
-    @Override
-    public boolean tryHandle(RuntimeException failure) {
-        if (failure instanceof DamageException found) {
-            incidents.report(found.damage(), found.getMessage());
-        }
-        return failure instanceof StoreException && (isPending() || incidents.hasSuspicions());
-    }
-
-    @Override
-    public void reportLostWrite(Damage cause, byte[] request) {
-        List<Integer> named = CommandSummary.of(request).tableNumbers();
-        // The decision of a transaction names no table.
-        List<Integer> tables = named.isEmpty()
-                ? parts.groups().catalogue().allTables().stream()
-                        .map(Table::number)
-                        .toList()
-                : named;
-        incidents.change(
-                incident -> incident.damage().isSameAs(cause), incident -> incident.withIncompleteTables(tables));
     }
 
     /** Restarts what a read error has stopped. A suspicion would not survive a restart of the process. */
@@ -292,8 +237,8 @@ public final class ReplicaRepairs implements Worker, StateSources {
                         : CompletableFuture.runAsync(this::finishRebuilding, members.blocking()));
     }
 
-    private RepairPlan plan(PoolHealth health) {
-        return new RepairPlan(
+    private RepairPlanner plan(PoolHealth health) {
+        return new RepairPlanner(
                 members.placement().get(),
                 replicas(),
                 health,
@@ -336,9 +281,9 @@ public final class ReplicaRepairs implements Worker, StateSources {
                         health -> {
                             boolean mayReturn = quarantine.hasUnreadableStore()
                                     || quarantine.unreadableLog().isPresent();
-                            RepairPlan plan = plan(health);
+                            RepairPlanner plan = plan(health);
                             // A group that rejoins would lose its state again if the files came back.
-                            released = mayReturn ? Set.of() : plan.verified();
+                            sources.release(mayReturn ? Set.of() : plan.verified());
                             if (placement.version() == plan.placement().version()) {
                                 perform(
                                         Stage.SET_ASIDE,
@@ -355,7 +300,7 @@ public final class ReplicaRepairs implements Worker, StateSources {
             return DONE;
         }
         return copies.verify(groupsOf(confirmed())).thenCompose(health -> {
-            RepairPlan.Step step = stepForConfirmed(health);
+            RepairPlanner.Step step = stepForConfirmed(health);
             if (step instanceof Wait) {
                 perform(Stage.CONFIRMED, step, health);
                 return DONE;
@@ -373,13 +318,13 @@ public final class ReplicaRepairs implements Worker, StateSources {
         });
     }
 
-    private RepairPlan.Step stepForConfirmed(PoolHealth health) {
+    private RepairPlanner.Step stepForConfirmed(PoolHealth health) {
         List<Incident> confirmed = confirmed();
         return plan(health).forConfirmed(confirmed, groupsOf(confirmed));
     }
 
     private List<Incident> confirmed() {
-        return RepairPlan.nextToRepair(incidents.in(Stage.CONFIRMED));
+        return RepairPlanner.nextToRepair(incidents.in(Stage.CONFIRMED));
     }
 
     private Set<Integer> groupsOf(List<Incident> some) {
@@ -387,7 +332,7 @@ public final class ReplicaRepairs implements Worker, StateSources {
     }
 
     /** Only a wait may be performed outside the blocking thread. */
-    private void perform(Stage stage, RepairPlan.Step step, PoolHealth health) {
+    private void perform(Stage stage, RepairPlanner.Step step, PoolHealth health) {
         if (step instanceof Wait wait) {
             obstacles.record(stage, wait);
             if (wait.isForQuorum() && health.hasRepairingNeighbour()) {
@@ -453,9 +398,9 @@ public final class ReplicaRepairs implements Worker, StateSources {
             obstacles.clear(Stage.REBUILDING);
             LOG.info("repaired damaged data incidents={}", rebuilding.size());
         } else if (!parts.space().allowsReplacement()) {
-            obstacles.record(Stage.REBUILDING, new Wait(RepairPlan.NO_ROOM, false));
+            obstacles.record(Stage.REBUILDING, Wait.FOR_ROOM);
         } else {
-            obstacles.clear(Stage.REBUILDING, RepairPlan.NO_ROOM);
+            obstacles.clear(Stage.REBUILDING, Wait.FOR_ROOM);
         }
     }
 }

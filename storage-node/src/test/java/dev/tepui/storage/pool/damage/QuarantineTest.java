@@ -64,6 +64,14 @@ class QuarantineTest {
     }
 
     @Test
+    void shouldNotForgetFilesThatWereSetAsideWithTheIncidents() throws IOException {
+        failToStart(damage);
+        Files.delete(root.resolve("damage"));
+
+        assertThat(restart().in(Incident.Stage.SET_ASIDE)).hasSize(1);
+    }
+
+    @Test
     void shouldRetryABriefReadErrorWithoutRecordingIt() {
         Incidents incidents = restart();
         FailedStarts starts = new FailedStarts(incidents);

@@ -3,7 +3,7 @@ package dev.tepui.storage.pool.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.pool.damage.Incident.Stage;
-import dev.tepui.storage.pool.repair.RepairPlan.Wait;
+import dev.tepui.storage.pool.repair.RepairPlanner.Wait;
 import org.junit.jupiter.api.Test;
 
 class ObstaclesTest {

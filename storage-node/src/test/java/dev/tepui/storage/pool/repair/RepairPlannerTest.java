@@ -10,8 +10,8 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.membership.Readiness;
-import dev.tepui.storage.pool.repair.RepairPlan.Act;
-import dev.tepui.storage.pool.repair.RepairPlan.Wait;
+import dev.tepui.storage.pool.repair.RepairPlanner.Act;
+import dev.tepui.storage.pool.repair.RepairPlanner.Wait;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RepairPlanTest {
+class RepairPlannerTest {
     private static final MemberList THREE = MemberList.parse("a/a,b/b,c/c", 8010);
     private static final MemberHealth INTACT = new MemberHealth(Set.of(0), Set.of(0), false);
 
@@ -47,14 +47,14 @@ class RepairPlanTest {
         verified = Set.of();
         role = Readiness.ROLE_ERROR;
 
-        assertThat(stepFor(Extent.STORE)).isEqualTo(new Wait(RepairPlan.NO_COPY.formatted("group 0"), false));
+        assertThat(stepFor(Extent.STORE)).isEqualTo(Wait.forCopyOf(0));
     }
 
     @Test
     void shouldDiscardNothingWithoutRoomForTheReplacement() {
         hasRoom = false;
 
-        assertThat(stepFor(Extent.TABLE_FILE)).isEqualTo(new Wait(RepairPlan.NO_ROOM, false));
+        assertThat(stepFor(Extent.TABLE_FILE)).isEqualTo(Wait.FOR_ROOM);
     }
 
     @Test
@@ -94,17 +94,17 @@ class RepairPlanTest {
         assertThat(plan().forSetAside(Set.of(), () -> true)).isEqualTo(Act.RESTART_TO_BRING_BACK);
     }
 
-    private RepairPlan.Step stepFor(Extent extent) {
+    private RepairPlanner.Step stepFor(Extent extent) {
         Damage damage = new Damage(extent, Damage.Finder.SCRUB, Path.of("1.sst"));
         Incident incident = new Incident(damage, 0, Incident.Stage.CONFIRMED, 0, List.of(), List.of(), List.of());
         return plan().forConfirmed(List.of(incident), Set.of(0));
     }
 
-    private RepairPlan plan() {
+    private RepairPlanner plan() {
         List<Member> all = THREE.members();
         Replica.Status replica = new Replica.Status(
                 0, role, null, 1, 1, 1, voters.stream().map(Member::address).toList());
         PoolHealth health = new PoolHealth(all.get(0), Map.of(all.get(1), INTACT, all.get(2), third));
-        return new RepairPlan(placement, List.of(replica), health, verified, hasRoom);
+        return new RepairPlanner(placement, List.of(replica), health, verified, hasRoom);
     }
 }

@@ -17,15 +17,23 @@ import java.util.function.BooleanSupplier;
  * @param verified the groups of which another member has read its whole replica, and has room to send it
  * @param hasRoom whether this volume has room for the replacement of what is discarded
  */
-record RepairPlan(
+record RepairPlanner(
         Placement placement, List<Replica.Status> replicas, PoolHealth health, Set<Integer> verified, boolean hasRoom) {
-    static final String NO_COPY = "No other member has a verified copy of %s and the free space to send it.";
-    static final String NO_ROOM = "The volume has too little free space for the new replicas. Expand it.";
 
     sealed interface Step {}
 
     /** @param isForQuorum whether the repair could begin, if the groups could spare this member */
-    record Wait(String reason, boolean isForQuorum) implements Step {}
+    record Wait(String reason, boolean isForQuorum) implements Step {
+        static final Wait FOR_ROOM =
+                new Wait("The volume has too little free space for the new replicas. Expand it.", false);
+
+        static Wait forCopyOf(int group) {
+            return new Wait(
+                    "No other member has a verified copy of " + Replica.nameOf(group)
+                            + " and the free space to send it.",
+                    false);
+        }
+    }
 
     /** The steps that cannot be undone, or that interrupt the member. */
     enum Act implements Step {
@@ -53,7 +61,7 @@ record RepairPlan(
                 .filter(replica -> act != Act.DISCARD_REPLICAS || groups.contains(replica.group()))
                 .toList();
         return unverified(groups)
-                .or(() -> hasRoom ? Optional.empty() : Optional.of(new Wait(NO_ROOM, false)))
+                .or(() -> hasRoom ? Optional.empty() : Optional.of(Wait.FOR_ROOM))
                 .or(() -> indispensable(stopping))
                 .orElse(act);
     }
@@ -64,9 +72,8 @@ record RepairPlan(
      */
     Step forSetAside(Set<Integer> missing, BooleanSupplier isReadableAgain) {
         // Only the catalogue lists the groups.
-        Optional<Step> wait = placement.version() == 0
-                ? Optional.of(new Wait(NO_COPY.formatted(Replica.nameOf(Replica.CATALOGUE)), false))
-                : unverified(missing);
+        Optional<Step> wait =
+                placement.version() == 0 ? Optional.of(Wait.forCopyOf(Replica.CATALOGUE)) : unverified(missing);
         if (wait.isEmpty()) {
             return Act.DELETE_SET_ASIDE;
         }
@@ -78,7 +85,7 @@ record RepairPlan(
         return groups.stream()
                 .filter(group -> !verified.contains(group))
                 .findFirst()
-                .map(group -> new Wait(NO_COPY.formatted(Replica.nameOf(group)), false));
+                .map(Wait::forCopyOf);
     }
 
     /** A member with a failed replica does not wait, because the others may be waiting for that replica. */
