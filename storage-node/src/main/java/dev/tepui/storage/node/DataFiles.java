@@ -34,11 +34,14 @@ import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.ThreadCounts;
 import java.io.File;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.rocksdb.Statistics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -197,13 +200,16 @@ final class DataFiles implements Engines {
     @Override
     public void start(PoolMember pool, Scheduler scheduler) {
         BackgroundBudget budget = pool.router().admission().budget();
-        store.paceExports(() -> budget.pacer(Work.SNAPSHOT));
-        consensus.limitSnapshots(new SnapshotLimits(() -> budget.pacer(Work.SNAPSHOT), volume().copySpace()));
+        // What an export pins grows until it ends, so it hurries on a volume that is low.
+        BooleanSupplier isLow = () -> pool.resourcePressure().disk().low();
+        Supplier<Pacer> pacers = () -> budget.pacer(Work.SNAPSHOT).unless(isLow);
+        store.paceExports(pacers);
+        consensus.limitSnapshots(new SnapshotLimits(pacers, volume().copySpace()));
         scheduler.register(consensus.purge().monitor());
         scheduler.register(
                 closing.add(consensus.monitorDisk(store.databaseDirectory())).task());
         consensus.purge().pauseWhile(new Quarantine(directory.incidents())::hasUnreadableStore);
-        consensus.purge().purgeEarlyWhile(() -> pool.resourcePressure().disk().low());
+        consensus.purge().purgeEarlyWhile(isLow);
         tls.watch(scheduler, consensus::renewConnections);
         NativeHeapTrimmer.task(memory.totalBytes(), scheduler).ifPresent(trimming -> {
             closing.add(trimming::close);

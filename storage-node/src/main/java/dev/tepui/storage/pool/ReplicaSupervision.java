@@ -108,7 +108,7 @@ final class ReplicaSupervision implements AutoCloseable {
                                 .anyMatch(replica -> replica.isWithdrawn()
                                         || !replica.progress().isStuck()))
                 .withStopped(poisoned)
-                .withDamage(members.directory().incidents().isRepairPending())
+                .withDamage(members.directory().incidents())
                 .withDisk(members.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
         if (readiness.ready()) {
             return readiness;

@@ -1,5 +1,7 @@
 package dev.tepui.storage.task;
 
+import java.util.function.BooleanSupplier;
+
 /** Slows one background task down while clients need the member. Thread-safe. */
 @FunctionalInterface
 public interface Pacer {
@@ -18,5 +20,14 @@ public interface Pacer {
     /** Like {@link #pace}, for a step that has compressed, encrypted or written this many bytes. */
     default void paceBytes(long bytes) {
         pace(Math.ceilDiv(bytes, BYTES_PER_MICRO));
+    }
+
+    /** Returns a pacer that does not wait while a condition holds. */
+    default Pacer unless(BooleanSupplier isUrgent) {
+        return micros -> {
+            if (!isUrgent.getAsBoolean()) {
+                pace(micros);
+            }
+        };
     }
 }

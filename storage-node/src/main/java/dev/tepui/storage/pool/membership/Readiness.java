@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.membership;
 
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.pool.damage.Incidents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -109,9 +110,14 @@ public record Readiness(List<String> reasons, boolean lacksOnlyLeaders, boolean 
                 : stillInService(groups.stream().map(group -> Replica.nameOf(group) + " is stopped at a poison entry"));
     }
 
-    /** Returns the result for a node with damaged data. It forwards the affected requests. */
-    public Readiness withDamage(boolean awaitsRepair) {
-        return awaitsRepair ? stillInService(Stream.of("damaged data awaits repair")) : this;
+    /** Returns the result for a node with damaged or unreadable data. It forwards the affected requests. */
+    public Readiness withDamage(Incidents incidents) {
+        if (incidents.isRepairPending()) {
+            return stillInService(Stream.of("damaged data awaits repair"));
+        }
+        return incidents.hasOtherCopies() && incidents.hasSuspicions()
+                ? stillInService(Stream.of("a file cannot be read"))
+                : this;
     }
 
     private Readiness stillInService(Stream<String> more) {

@@ -86,12 +86,8 @@ record SnapshotDirectory(Path root) {
         crc.update(Files.readAllBytes(snapshot.resolve(SavedPosition.FILE)));
         compareOrRecord(snapshot.resolve("checksum"), (int) crc.getValue());
         SavedPosition.read(snapshot);
-        // JRaft reports every failure as false. The checksum has just shown that the content is right.
         LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
-        if (!table.loadFromFile(metadata.toString())) {
-            throw new IOException(Damage.Cause.READ_ERROR_TEXT);
-        }
-        if (table.getMeta().getLastIncludedIndex() != indexOf(snapshot)) {
+        if (!table.loadFromFile(metadata.toString()) || table.getMeta().getLastIncludedIndex() != indexOf(snapshot)) {
             throw new IOException("the metadata is invalid");
         }
         return table.getMeta();
