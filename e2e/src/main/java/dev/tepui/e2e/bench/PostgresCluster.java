@@ -55,7 +55,7 @@ final class PostgresCluster implements AutoCloseable {
         this.binaries = binaries;
         // The benchmark's own directory is closed to the server's user.
         directory = Files.createTempDirectory("tepui-postgres");
-        disk = FaultyDisk.create(directory.resolve("disk"));
+        disk = FaultyDisk.create(directory.resolve("disk"), directory);
         if (!AS_OWNER.isEmpty()) {
             SystemTool.run("chown", "-R", "65534", directory.toString());
         }

@@ -126,7 +126,8 @@ public final class StandalonePool implements AutoCloseable {
     /** Gives a member a disk with injectable faults, from its next start on. */
     public FaultyDisk attachFaultyDisk(int index) {
         return disks.computeIfAbsent(
-                members.get(index), member -> FaultyDisk.create(directory.resolve(member.name() + ".disk")));
+                members.get(index),
+                member -> FaultyDisk.create(directory.resolve(member.name() + ".disk"), dataDirectory(index)));
     }
 
     /**
