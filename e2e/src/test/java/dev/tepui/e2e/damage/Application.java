@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -33,13 +35,20 @@ final class Application implements AutoCloseable {
     /** Together enough for several table files below level 0. */
     private static final int ITEM_BYTES = 24_000;
 
+    static final long BYTES = (long) ITEMS * ITEM_BYTES;
+
     private static final long STEP_MILLIS = 100;
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Random random = new Random(1);
     private final int[] counters = new int[ITEMS];
+
+    /** The increments that have failed, each of which may still have been applied. */
+    private final int[] unacknowledged = new int[ITEMS];
+
     private final DynamoDbClient client;
+    private Future<?> steps = CompletableFuture.completedFuture(null);
     private Ledger ledger;
 
     /** Creates and fills the tables. */
@@ -54,23 +63,32 @@ final class Application implements AutoCloseable {
         SimpleTables.create(client, LEDGER);
         IntStream.range(0, ITEMS)
                 .parallel()
-                .forEach(item -> client.putItem(put -> put.tableName(DOCUMENTS).item(document(item))));
+                .forEach(item -> client.putItem(put -> put.tableName(DOCUMENTS).item(document(item, "0"))));
     }
 
     static Map<String, AttributeValue> key(int item) {
         return Map.of("pk", AttributeValue.fromS(Integer.toString(item)));
     }
 
-    private Map<String, AttributeValue> document(int item) {
+    /** Writes a small item that no check reads. */
+    static void writeKey(DynamoDbClient writer, int item) {
+        writer.putItem(put -> put.tableName(LEDGER).item(key(item)));
+    }
+
+    static byte[] content(int item) {
         byte[] content = new byte[ITEM_BYTES];
         new Random(item).nextBytes(content);
+        return content;
+    }
+
+    private static Map<String, AttributeValue> document(int item, String counter) {
         return Map.of(
                 "pk",
                 key(item).get("pk"),
                 "content",
-                AttributeValue.fromB(SdkBytes.fromByteArray(content)),
+                AttributeValue.fromB(SdkBytes.fromByteArray(content(item))),
                 "n",
-                AttributeValue.fromN(Integer.toString(counters[item])));
+                AttributeValue.fromN(counter));
     }
 
     void writeLedger(int items) {
@@ -81,7 +99,14 @@ final class Application implements AutoCloseable {
 
     void startLoad() {
         ledger = Ledger.paced(List.of(client), LEDGER);
-        thread.scheduleWithFixedDelay(this::step, 0, STEP_MILLIS, TimeUnit.MILLISECONDS);
+        steps = thread.scheduleWithFixedDelay(this::step, 0, STEP_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    void stopLoad() {
+        steps.cancel(false);
+        if (ledger != null) {
+            ledger.close();
+        }
     }
 
     private synchronized void step() {
@@ -99,20 +124,28 @@ final class Application implements AutoCloseable {
     }
 
     synchronized void increment(int item) {
+        unacknowledged[item]++;
         client.updateItem(update -> update.tableName(DOCUMENTS)
                 .key(key(item))
                 .updateExpression("ADD n :one")
                 .expressionAttributeValues(Map.of(":one", AttributeValue.fromN("1"))));
+        unacknowledged[item]--;
         counters[item]++;
     }
 
     /** Checks that strongly consistent reads return all that has been acknowledged, and that no call has failed. */
     void assertUnharmed() {
+        assertNothingLost();
+        assertNoErrors();
+    }
+
+    /** Like {@link #assertUnharmed}, but tolerates calls that have failed. No response may have been wrong. */
+    void assertNothingLost() {
         assertDocuments();
         if (ledger != null) {
             ledger.assertNothingLost(client);
         }
-        assertNoErrors();
+        assertThat(errors).as("wrong responses").noneMatch(AssertionError.class::isInstance);
     }
 
     void assertNoErrors() {
@@ -128,7 +161,13 @@ final class Application implements AutoCloseable {
                 .items()
                 .forEach(item -> found[Integer.parseInt(item.get("pk").s())] =
                         Integer.parseInt(item.get("n").n()));
-        assertThat(found).isEqualTo(counters);
+        IntStream.range(0, ITEMS).forEach(item -> assertCounter(item, found[item]));
+    }
+
+    private void assertCounter(int item, int found) {
+        assertThat(found)
+                .as("counter of item %d", item)
+                .isBetween(counters[item], counters[item] + unacknowledged[item]);
     }
 
     void assertCounters() {
@@ -136,19 +175,22 @@ final class Application implements AutoCloseable {
     }
 
     private synchronized void assertDocuments() {
-        long right = client.scanPaginator(scan -> scan.tableName(DOCUMENTS).consistentRead(true)).items().stream()
-                .filter(item ->
-                        item.equals(document(Integer.parseInt(item.get("pk").s()))))
-                .count();
+        int right = 0;
+        for (Map<String, AttributeValue> found : client.scanPaginator(
+                        scan -> scan.tableName(DOCUMENTS).consistentRead(true))
+                .items()) {
+            int item = Integer.parseInt(found.get("pk").s());
+            String counter = found.get("n").n();
+            assertCounter(item, Integer.parseInt(counter));
+            right += found.equals(document(item, counter)) ? 1 : 0;
+        }
         assertThat(right).as("correct documents").isEqualTo(ITEMS);
     }
 
     @Override
     public void close() {
+        stopLoad();
         thread.shutdownNow();
-        if (ledger != null) {
-            ledger.close();
-        }
         client.close();
     }
 }

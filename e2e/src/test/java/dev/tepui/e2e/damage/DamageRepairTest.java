@@ -8,6 +8,7 @@ import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.DirectoryTree;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +36,11 @@ class DamageRepairTest {
     private Application application;
 
     private void start(int size) throws IOException {
-        pool = new SupervisedPool(directory, size, false);
+        start(PoolSetup.ofSize(size));
+    }
+
+    private void start(PoolSetup setup) throws IOException {
+        pool = new SupervisedPool(directory, setup);
         application = new Application(pool.addresses());
     }
 
@@ -105,6 +110,27 @@ class DamageRepairTest {
 
     @Slow
     @Test
+    void shouldHealWhenEachMemberIsDamagedInAnotherGroupOfALevelZeroFile() throws IOException {
+        // With this reserve, the only flush is that of the stop. It writes the documents in the order of their groups.
+        start(PoolSetup.ofSize(3).withGroups(3).withReserve(1 << 30));
+        pool.whileStopped(pool.members(), true, () -> {
+            for (int member : pool.members()) {
+                Path table = pool.largeTable(member, 0);
+                assertThat(Files.size(table)).isGreaterThan(Application.BYTES);
+                FileFault.OVERWRITTEN_BLOCK.inject(table, (member + 0.5) / 3);
+            }
+        });
+
+        pool.members().forEach(pool::scrub);
+
+        RecoveryChecks.assertRecovered(pool, application);
+        for (int member : pool.members()) {
+            assertThat(pool.damage(member)).isNotEmpty();
+        }
+    }
+
+    @Slow
+    @Test
     void shouldRepairAStoreAndARaftSnapshotThatAreDamagedTogether() throws IOException {
         start(3);
         pool.splitFirstGroup();
@@ -154,8 +180,7 @@ class DamageRepairTest {
         application.writeLedger(2_400);
         pool.splitFirstGroup();
         SupervisedPool.patiently("the first member leads group 0 and has purged its log")
-                .until(() -> pool.leads(0, 0)
-                        && pool.log(0).split("finished a purge of the Raft log group=0 status=ok").length > 2);
+                .until(() -> pool.leads(0, 0) && pool.purges(0) >= 2);
         for (Path table : compactedTables(0)) {
             FileFault.FLIPPED_BYTE.inject(table, 0.5);
         }
@@ -224,8 +249,7 @@ class DamageRepairTest {
 
     /** Waits for the first compaction of the items, whose files are half as large as flushed ones, in key order. */
     private List<Path> compactedTables(int member) {
-        Callable<List<Path>> compacted = () -> pool.files(member).stream()
-                .filter(file -> file.toString().matches(".*/store/db/.*sst"))
+        Callable<List<Path>> compacted = () -> pool.tables(member).stream()
                 .filter(file ->
                         file.toFile().length() >= 1 << 20 && file.toFile().length() < 1_200_000)
                 .toList();

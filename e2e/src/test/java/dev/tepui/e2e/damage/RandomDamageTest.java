@@ -55,7 +55,8 @@ class RandomDamageTest {
 
     private void run(boolean encrypted, long firstSeed, int rounds) throws IOException {
         System.out.println("The logs and data are in " + directory);
-        try (SupervisedPool pool = new SupervisedPool(directory, 3, encrypted);
+        try (SupervisedPool pool =
+                        new SupervisedPool(directory, PoolSetup.ofSize(3).withEncryption(encrypted));
                 Application application = new Application(pool.addresses())) {
             pool.splitFirstGroup();
             application.startLoad();

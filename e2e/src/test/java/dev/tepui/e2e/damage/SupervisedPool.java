@@ -7,6 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.StandalonePool;
+import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.e2e.process.DirectoryTree;
+import dev.tepui.e2e.process.FaultyDisk;
+import dev.tepui.e2e.process.Metrics;
+import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.e2e.project.ProjectFiles;
 import dev.tepui.e2e.scenario.MemberMetrics;
 import java.io.File;
@@ -19,17 +24,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
-/** Real members with small table files. A member that exits is started again, as a kubelet would do. */
+/** Real members. A member that exits is started again, as a kubelet would do. */
 final class SupervisedPool implements AutoCloseable {
 
     private static final Duration HEALS_WITHIN = Duration.ofMinutes(3);
@@ -40,20 +48,28 @@ final class SupervisedPool implements AutoCloseable {
         void run() throws IOException;
     }
 
+    /** An exit of a member that the test has not stopped. */
+    record Exit(int member, int code) {}
+
     private final ProjectFiles project = ProjectFiles.find();
     private final ScheduledExecutorService kubelet = Executors.newSingleThreadScheduledExecutor();
     private final List<String> jvmOptions = new ArrayList<>(project.fastStartOptions());
+    private final List<Exit> exits = new ArrayList<>();
+    private final Set<Integer> stopped = new HashSet<>();
     private final StandalonePool pool;
+    private final FiniteVolumes volumes;
     private final int size;
 
-    SupervisedPool(Path directory, int size, boolean encrypted) throws IOException {
-        this.size = size;
-        // The reserve determines the size of table files.
-        Map<String, String> settings =
-                new HashMap<>(Map.of("TEPUI_DISK_RESERVE_BYTES", "16000000", "TEPUI_GROUPS", "2"));
+    SupervisedPool(Path directory, PoolSetup setup) throws IOException {
+        size = setup.size();
+        Map<String, String> settings = new HashMap<>();
+        if (!setup.finiteVolumes()) {
+            settings.put("TEPUI_DISK_RESERVE_BYTES", Long.toString(setup.reserveBytes()));
+        }
+        settings.put("TEPUI_GROUPS", Integer.toString(setup.groups()));
         // A short interval makes a pass fast beside clients.
         settings.put("TEPUI_VERIFICATION_INTERVAL_HOURS", "1");
-        if (encrypted) {
+        if (setup.encrypted()) {
             Path keys = Files.createDirectories(directory.resolve("pool-keys"));
             Files.writeString(keys.resolve("key-1"), Base64.getEncoder().encodeToString(new byte[32]));
             settings.put("TEPUI_ENCRYPTION_DIR", keys.toString());
@@ -66,14 +82,49 @@ final class SupervisedPool implements AutoCloseable {
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:CompilerDirectivesFile=" + directives));
         }
-        pool = StandalonePool.start(project, directory, size, jvmOptions, addresses -> settings);
+        pool = StandalonePool.prepare(directory, size, addresses -> settings);
+        volumes = new FiniteVolumes(
+                "tepui-" + endpoint(0).getHost(),
+                members().stream().map(this::volume).toList());
+        try {
+            if (setup.faultyDisks()) {
+                Prerequisites.orSkip(() -> members().forEach(pool::attachFaultyDisk));
+            }
+            if (setup.finiteVolumes()) {
+                Prerequisites.orSkip(volumes::mount);
+            }
+            pool.start(project, jvmOptions);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
         kubelet.scheduleWithFixedDelay(this::startExited, 0, 100, TimeUnit.MILLISECONDS);
     }
 
     private synchronized void startExited() {
-        IntStream.range(0, size)
-                .filter(member -> !pool.processes().get(member).isAlive())
-                .forEach(member -> pool.restart(member, project, jvmOptions));
+        for (int member : members()) {
+            ChildProcess process = pool.processes().get(member);
+            if (!process.isAlive() && !stopped.contains(member)) {
+                exits.add(new Exit(member, process.exitCode()));
+                pool.restart(member, project, jvmOptions);
+            }
+        }
+    }
+
+    synchronized List<Exit> exits() {
+        return List.copyOf(exits);
+    }
+
+    List<Integer> members() {
+        return IntStream.range(0, size).boxed().toList();
+    }
+
+    FaultyDisk disk(int member) {
+        return pool.attachFaultyDisk(member);
+    }
+
+    FiniteVolumes volumes() {
+        return volumes;
     }
 
     /** A split also purges a log, so that the volumes have Raft snapshots. */
@@ -86,16 +137,39 @@ final class SupervisedPool implements AutoCloseable {
         return pool.addresses();
     }
 
-    DynamoDbClient clientOf(int member) {
+    URI endpoint(int member) {
         InetSocketAddress address = addresses().get(member);
-        return DynamoDbClients.withoutRetries(
-                URI.create("http://" + address.getHostString() + ":" + address.getPort()));
+        return URI.create("http://" + address.getHostString() + ":" + address.getPort());
+    }
+
+    DynamoDbClient clientOf(int member) {
+        return DynamoDbClients.withoutRetries(endpoint(member));
     }
 
     boolean leads(int member, int group) {
-        return MemberMetrics.groupsLedBy(
-                        URI.create("http://" + addresses().get(member).getHostString()))
-                .contains(Integer.toString(group));
+        return MemberMetrics.groupsLedBy(endpoint(member)).contains(Integer.toString(group));
+    }
+
+    int leaderOf(int group) {
+        return patiently("group " + group + " has one leader")
+                .until(
+                        () -> members().stream()
+                                .filter(member -> leads(member, group))
+                                .toList(),
+                        leaders -> leaders.size() == 1)
+                .getFirst();
+    }
+
+    double metric(int member, String name) {
+        return Metrics.parse(pool.admin(member, "GET", "/metrics", "").body()).sum(name);
+    }
+
+    /** How often a member has purged the log of group 0. */
+    long purges(int member) {
+        return log(member)
+                .lines()
+                .filter(line -> line.contains("finished a purge of the Raft log group=0 status=ok"))
+                .count();
     }
 
     long processId(int member) {
@@ -110,15 +184,60 @@ final class SupervisedPool implements AutoCloseable {
         return pool.dataDirectory(member);
     }
 
-    synchronized void whileStopped(List<Integer> members, boolean gracefully, Change change) throws IOException {
+    void whileStopped(List<Integer> members, boolean gracefully, Change change) throws IOException {
+        stop(members, gracefully);
+        try {
+            change.run();
+        } finally {
+            start(members);
+        }
+    }
+
+    private synchronized void stop(List<Integer> members, boolean gracefully) {
+        stopped.addAll(members);
         for (int member : members) {
             if (gracefully) {
                 pool.processes().get(member).stop(HEALS_WITHIN);
             }
             pool.kill(member);
         }
-        change.run();
-        startExited();
+    }
+
+    private synchronized void start(List<Integer> members) {
+        members.forEach(member -> pool.restart(member, project, jvmOptions));
+        stopped.removeAll(members);
+    }
+
+    /** Kills a member and restarts it on an empty volume. */
+    void loseVolume(int member) throws IOException {
+        whileStopped(
+                List.of(member),
+                false,
+                () -> Stream.of(volume(member).toFile().listFiles())
+                        .map(File::toPath)
+                        .forEach(DirectoryTree::delete));
+    }
+
+    /** The table files of a member's store, oldest first. */
+    List<Path> tables(int member) {
+        return filesBelow(volume(member).resolve("store/db").toFile())
+                .filter(file -> file.toString().endsWith(".sst"))
+                .sorted()
+                .toList();
+    }
+
+    /** A table file with items. {@code place} is its position among them, from 0 to 1. */
+    Path largeTable(int member, double place) {
+        List<Path> large = tables(member).stream()
+                .filter(file -> file.toFile().length() >= 1 << 20)
+                .toList();
+        return large.get((int) (place * large.size()));
+    }
+
+    long bytesBelow(int member, String directory) {
+        return filesBelow(volume(member).resolve(directory).toFile())
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     /** The files of a member that have any content, by name. */
@@ -142,6 +261,23 @@ final class SupervisedPool implements AutoCloseable {
         return status(member).at("/integrity/damage");
     }
 
+    /** The damage that a member has found since a point in time, whether or not it is repaired. */
+    List<JsonNode> damageSince(int member, long millis) throws IOException {
+        return damage(member)
+                .valueStream()
+                .filter(damage -> damage.path("foundAtMillis").asLong() >= millis)
+                .toList();
+    }
+
+    /** Makes a running member begin to check its files. */
+    void requestVerification(int member) {
+        requestVerification(member, System.currentTimeMillis());
+    }
+
+    private void requestVerification(int member, long sinceMillis) {
+        pool.admin(member, "POST", "/v1/verify", "{\"sinceMillis\": " + sinceMillis + "}");
+    }
+
     /** Waits until a member has checked all its files. */
     void scrub(int member) {
         long now = System.currentTimeMillis();
@@ -149,7 +285,7 @@ final class SupervisedPool implements AutoCloseable {
             JsonNode scrub = status(member).at("/integrity/scrub");
             boolean isDone = scrub.path("verifiedAtMillis").asLong() >= now;
             if (!isDone && scrub.path("startedAtMillis").asLong() < now) {
-                pool.admin(member, "POST", "/v1/verify", "{\"sinceMillis\": " + now + "}");
+                requestVerification(member, now);
             }
             return isDone;
         });
@@ -157,15 +293,36 @@ final class SupervisedPool implements AutoCloseable {
 
     /** Waits until all members are ready and have no damage. */
     void awaitHealthy() {
-        patiently("the pool has healed").untilAsserted(() -> {
-            for (int member = 0; member < size; member++) {
-                JsonNode status = status(member);
-                assertThat(status.at("/integrity/damage").findValuesAsText("state"))
-                        .as("%s", status.path("integrity"))
-                        .allMatch("Repaired"::equals);
-                assertThat(status.path("ready").asBoolean()).as("%s", status).isTrue();
-            }
-        });
+        patiently("the pool has healed").untilAsserted(this::assertHealthy);
+    }
+
+    void assertHealthy() throws IOException {
+        for (int member : members()) {
+            JsonNode status = status(member);
+            assertThat(status.at("/integrity/damage").findValuesAsText("state"))
+                    .as("member %d: %s", member, status.path("integrity"))
+                    .allMatch("Repaired"::equals);
+            assertThat(status.path("ready").asBoolean())
+                    .as("member %d: %s", member, status)
+                    .isTrue();
+        }
+    }
+
+    /** Retries requests that fail. A failed assertion is not retried. */
+    static void retry(String what, Runnable requests) {
+        try {
+            requests.run();
+        } catch (SdkException failed) {
+            patiently(what).ignoreExceptionsInstanceOf(SdkException.class).until(() -> {
+                requests.run();
+                return true;
+            });
+        }
+    }
+
+    /** Times a fault. */
+    static void letPass(Duration duration) {
+        await().pollDelay(duration).atMost(duration.plus(HEALS_WITHIN)).until(() -> true);
     }
 
     static ConditionFactory patiently(String what) {
@@ -179,7 +336,9 @@ final class SupervisedPool implements AutoCloseable {
     @Override
     public void close() {
         kubelet.close();
-        IntStream.range(0, size).forEach(pool::kill);
-        pool.close();
+        IntStream.range(0, pool.processes().size()).forEach(pool::kill);
+        try (pool) {
+            volumes.close();
+        }
     }
 }
