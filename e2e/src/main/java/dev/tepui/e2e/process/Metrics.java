@@ -15,7 +15,9 @@ public record Metrics(Map<String, Double> series) {
         Map<String, Double> series = new HashMap<>();
         text.lines().filter(line -> !line.startsWith("#")).forEach(line -> {
             int end = line.lastIndexOf(' ');
-            series.put(line.substring(0, end), Double.valueOf(line.substring(end + 1)));
+            series.put(
+                    line.substring(0, end),
+                    Double.valueOf(line.substring(end + 1).replace("Inf", "Infinity")));
         });
         return new Metrics(series);
     }
