@@ -77,6 +77,29 @@ record Burst(
         };
     }
 
+    /** An estimate of what one request writes to the log, the table, its indexes and its stream. */
+    long requestBytes(TableDesign table, ItemDesign items) {
+        long itemBytes = items.bytes() + 4L * table.dimensions() + (kind == Kind.UPDATE ? actions * operandBytes : 0);
+        return itemBytes * itemsPerRequest * (table.copies() + 3);
+    }
+
+    /** This burst with at most so many requests, and without DAX. */
+    Burst reducedTo(long requestsMax) {
+        return new Burst(
+                api,
+                false,
+                (int) Math.min(requests, requestsMax),
+                clients,
+                itemsPerRequest,
+                kind,
+                mutation,
+                actions,
+                operandBytes,
+                comparison,
+                comparisons,
+                returnsItems);
+    }
+
     String condition() {
         return String.join(" AND ", Collections.nCopies(comparisons, comparison));
     }

@@ -31,9 +31,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * Three members with the memory of a default pod, and at most one fault at a time. One thread injects and ends faults,
  * and any thread may read the state.
  */
-final class ChaosPool implements AutoCloseable {
-    static final String BUCKET = "input";
-
+final class ChaosPool implements Endpoints, AutoCloseable {
     private static final List<Integer> MEMBERS = List.of(0, 1, 2);
     private static final long VOLUME_BYTES = 4L << 30;
     private static final long FILLER_BYTES = 128 << 20;
@@ -207,17 +205,19 @@ final class ChaosPool implements AutoCloseable {
         return Math.min(healthyQuorumSinceNanos, System.nanoTime());
     }
 
-    List<URI> healthyMembers() {
+    @Override
+    public List<URI> healthyMembers() {
         return endpoints(member -> fault == null || member != affected);
     }
 
     /** Includes a member with a faulty disk, because clients keep their connections to it. */
-    List<URI> runningMembers() {
+    @Override
+    public List<URI> runningMembers() {
         return endpoints(member -> member != affected || pool.responds(member, "/live"));
     }
 
-    /** The member of the latest fault. */
-    URI affectedMember() {
+    @Override
+    public URI affectedMember() {
         return endpoint(affected);
     }
 
@@ -226,7 +226,8 @@ final class ChaosPool implements AutoCloseable {
         return clients.get(member);
     }
 
-    Path bucket() {
+    @Override
+    public Path bucket() {
         return directory.resolve("objects").resolve(BUCKET);
     }
 

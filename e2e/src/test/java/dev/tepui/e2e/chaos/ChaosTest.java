@@ -2,6 +2,7 @@ package dev.tepui.e2e.chaos;
 
 import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.SystemTest;
+import dev.tepui.e2e.damage.DiskFaultMatrix;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,16 @@ class ChaosTest {
                 LongStream.iterate(first, seed -> seed == first || Instant.now().isBefore(end), seed -> seed + 1);
         // With the optimizing compiler, as in the image, items of tiny values take a third of the CPU time.
         run(seeds, 100, List.of("-XX:TieredStopAtLevel=4"));
+    }
+
+    @Test
+    @Slow
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void shouldSurviveDiskFaults() {
+        try (JsonClient client = new JsonClient()) {
+            DiskFaultMatrix.play(
+                    "ChaosTest#shouldSurviveDiskFaults", directory, new BurstsDuringDiskFaults(client, new Journal()));
+        }
     }
 
     private void run(LongStream seeds, int percent, List<String> jvmOptions) throws Exception {

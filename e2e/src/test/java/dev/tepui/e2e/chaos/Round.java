@@ -2,7 +2,10 @@ package dev.tepui.e2e.chaos;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The plan for one table, its requests and one fault, as a function of a seed. Faults and APIs rotate with the seed, so
@@ -50,6 +53,37 @@ record Round(
                         burst.apply(WriteApi.UPDATE),
                         burst.apply(rotate(WriteApi.values(), 2 * seed))),
                 burst.apply(rotate(WriteApi.values(), 2 * seed + 1)));
+    }
+
+    /**
+     * A round for small volumes and faults on any number of members. Its load and each of its bursts write at most
+     * about so many bytes, and it starts no job during the fault.
+     */
+    static Round small(long seed, long bytes) {
+        Round round = new SplittableRandom(seed)
+                .longs(0, Integer.MAX_VALUE)
+                .mapToObj(Round::of)
+                .filter(candidate -> candidate.fits(bytes))
+                .findFirst()
+                .orElseThrow();
+        UnaryOperator<Burst> reduce = burst -> burst.reducedTo(bytes / burst.requestBytes(round.table, round.items));
+        return new Round(
+                seed,
+                round.fault,
+                round.onLeader,
+                round.diskLatency,
+                round.smallWrites,
+                round.table,
+                round.items,
+                round.duringFault.stream().map(reduce).toList(),
+                reduce.apply(round.duringRecovery));
+    }
+
+    private boolean fits(long bytes) {
+        return Burst.ofEveryItem(Burst.Kind.PUT, items).requestBytes(table, items) * items.count() <= bytes
+                && duringFault.stream().noneMatch(burst -> burst.api().isJob())
+                && Stream.concat(duringFault.stream(), Stream.of(duringRecovery))
+                        .allMatch(burst -> burst.requestBytes(table, items) <= bytes);
     }
 
     String tableName() {

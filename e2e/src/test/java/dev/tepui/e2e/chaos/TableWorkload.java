@@ -40,7 +40,7 @@ final class TableWorkload {
     private static final int IN_FLIGHT_MAX_BYTES = 128 << 20;
 
     private final Round round;
-    private final ChaosPool pool;
+    private final Endpoints pool;
     private final JsonClient client;
     private final Journal journal;
     private final WriteHistory history;
@@ -51,7 +51,7 @@ final class TableWorkload {
         String send(int number, Object body) throws InterruptedException;
     }
 
-    TableWorkload(Round round, ChaosPool pool, JsonClient client, Journal journal) {
+    TableWorkload(Round round, Endpoints pool, JsonClient client, Journal journal) {
         this.round = round;
         this.pool = pool;
         this.client = client;
@@ -179,7 +179,7 @@ final class TableWorkload {
                 "ClientToken",
                 name,
                 "S3BucketSource",
-                Map.of("S3Bucket", ChaosPool.BUCKET, "S3KeyPrefix", prefix),
+                Map.of("S3Bucket", Endpoints.BUCKET, "S3KeyPrefix", prefix),
                 "InputFormat",
                 "DYNAMODB_JSON",
                 "InputCompressionType",
@@ -197,14 +197,14 @@ final class TableWorkload {
     private void startBulkPut(String prefix, WriteHistory.Write write, boolean conditional) {
         Object input = Map.of(
                 "S3Bucket",
-                ChaosPool.BUCKET,
+                Endpoints.BUCKET,
                 "S3KeyPrefix",
                 prefix,
                 "InputFormat",
                 "DYNAMODB_JSON",
                 "InputCompressionType",
                 "GZIP");
-        Object output = Map.of("S3Bucket", ChaosPool.BUCKET, "OutputType", List.of("ERROR", "CONDITION_CHECK_FAILURE"));
+        Object output = Map.of("S3Bucket", Endpoints.BUCKET, "OutputType", List.of("ERROR", "CONDITION_CHECK_FAILURE"));
         Object request = Map.of(
                 "ClientToken",
                 round.tableName(),

@@ -1,5 +1,7 @@
 package dev.tepui.e2e.damage;
 
+import static dev.tepui.e2e.damage.DiskFaultScenario.oneOf;
+
 import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.SystemTest;
 import java.io.IOException;
@@ -51,6 +53,19 @@ class RandomDamageTest {
     void shouldRepairManyFiles(boolean encrypted) throws IOException {
         int rounds = Integer.getInteger("tepui.damage.rounds", 200) / 2;
         run(encrypted, Long.getLong("tepui.seed", 1) + (encrypted ? rounds : 0), rounds);
+    }
+
+    /** Unlike damage to one file, these faults may make requests fail. */
+    @Slow
+    @SystemTest
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void shouldRecoverFromDiskFaults() {
+        DiskFaultMatrix.play("RandomDamageTest#shouldRecoverFromDiskFaults", directory, round -> {
+            round.beginFault();
+            round.endFault();
+            round.assertRecovered();
+        });
     }
 
     private void run(boolean encrypted, long firstSeed, int rounds) throws IOException {
@@ -107,9 +122,5 @@ class RandomDamageTest {
         } catch (NoSuchFileException obsolete) {
             damage(pool, member, random);
         }
-    }
-
-    private static <T> T oneOf(List<T> options, RandomGenerator random) {
-        return options.get(random.nextInt(options.size()));
     }
 }
