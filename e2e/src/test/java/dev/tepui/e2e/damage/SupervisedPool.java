@@ -98,17 +98,22 @@ final class SupervisedPool implements AutoCloseable {
             close();
             throw e;
         }
-        kubelet.scheduleWithFixedDelay(this::startExited, 0, 100, TimeUnit.MILLISECONDS);
+        // On a faulty disk, a member may exit repeatedly. Without a backoff, its starts would take the others' CPU.
+        kubelet.scheduleWithFixedDelay(this::startExited, 0, setup.faultyDisks() ? 2000 : 100, TimeUnit.MILLISECONDS);
     }
 
     private synchronized void startExited() {
         for (int member : members()) {
-            ChildProcess process = pool.processes().get(member);
-            if (!process.isAlive() && !stopped.contains(member)) {
-                exits.add(new Exit(member, process.exitCode()));
+            if (!stopped.contains(member) && recordExit(member)) {
                 pool.restart(member, project, jvmOptions);
             }
         }
+    }
+
+    /** Returns whether the member has exited. */
+    private boolean recordExit(int member) {
+        ChildProcess process = pool.processes().get(member);
+        return !process.isAlive() && exits.add(new Exit(member, process.exitCode()));
     }
 
     synchronized List<Exit> exits() {
@@ -194,6 +199,7 @@ final class SupervisedPool implements AutoCloseable {
     }
 
     private synchronized void stop(List<Integer> members, boolean gracefully) {
+        members.forEach(this::recordExit);
         stopped.addAll(members);
         for (int member : members) {
             if (gracefully) {
