@@ -51,7 +51,7 @@ class AlmostFullVolumesTest {
     void shouldRepairABadBlock(boolean encrypted) throws IOException {
         start(encrypted);
         BadBlock block = BadBlock.inStore(pool, AFFECTED, 0.5);
-        application.startLoad();
+        application.startLightLoad();
 
         pool.requestVerification(AFFECTED);
 
@@ -73,7 +73,7 @@ class AlmostFullVolumesTest {
             application.increment(0);
             others.forEach(member -> pool.volumes().fit(member, PERCENT_FULL));
         });
-        application.startLoad();
+        application.startLightLoad();
 
         assertRecoveredWithinTheSpace();
         assertThat(pool.log(AFFECTED)).contains("importing a Raft snapshot group=0");
@@ -83,7 +83,7 @@ class AlmostFullVolumesTest {
     @ValueSource(booleans = {false, true})
     void shouldRebuildALostVolume(boolean encrypted) throws IOException {
         start(encrypted);
-        application.startLoad();
+        application.startLightLoad();
 
         pool.loseVolume(AFFECTED);
 

@@ -98,8 +98,17 @@ final class Application implements AutoCloseable {
     }
 
     void startLoad() {
+        startLoad(STEP_MILLIS);
+    }
+
+    /** For almost full volumes. Each step leaves an old version of a document in the store. */
+    void startLightLoad() {
+        startLoad(5 * STEP_MILLIS);
+    }
+
+    private void startLoad(long stepMillis) {
         ledger = Ledger.paced(List.of(client), LEDGER);
-        steps = thread.scheduleWithFixedDelay(this::step, 0, STEP_MILLIS, TimeUnit.MILLISECONDS);
+        steps = thread.scheduleWithFixedDelay(this::step, 0, stepMillis, TimeUnit.MILLISECONDS);
     }
 
     void stopLoad() {

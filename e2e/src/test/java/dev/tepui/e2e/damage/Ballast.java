@@ -26,8 +26,8 @@ final class Ballast implements AutoCloseable {
 
     private static final long PURGED_LOG_MAX_BYTES = 8 << 20;
 
-    /** What RocksDB allocates in advance for an empty Raft log. */
-    private static final long LOG_ALLOCATION_BYTES = 22 << 20;
+    /** RocksDB allocates 26 MiB in advance for the manifests and the Raft log. The rest is for the load's garbage. */
+    private static final long OVERHEAD_BYTES = 32 << 20;
 
     private final SupervisedPool pool;
     private final DynamoDbClient client;
@@ -45,8 +45,8 @@ final class Ballast implements AutoCloseable {
      * free. The volumes are expanded meanwhile, because small ones would wait for one purge after another.
      */
     void fill(int percent) {
-        long bytes = FiniteVolumes.SIZE_BYTES * percent / 100 - LOG_ALLOCATION_BYTES - Application.BYTES;
-        items = (int) (bytes / ITEM_BYTES);
+        long bytes = FiniteVolumes.SIZE_BYTES * percent / 100 - OVERHEAD_BYTES - Application.BYTES;
+        items = (int) Math.max(0, bytes / ITEM_BYTES);
         FiniteVolumes volumes = pool.volumes();
         pool.members().forEach(volumes::expand);
         IntStream.range(0, items).parallel().forEach(this::put);
@@ -59,9 +59,14 @@ final class Ballast implements AutoCloseable {
             return pool.members().stream()
                     .allMatch(member -> pool.bytesBelow(member, "raft/log") < PURGED_LOG_MAX_BYTES);
         });
+        fitVolumes(percent);
+    }
+
+    /** Resizes the volumes, so that the stores and the logs make them this full. */
+    void fitVolumes(int percent) {
         for (int member : pool.members()) {
-            long used = pool.bytesBelow(member, "store") + LOG_ALLOCATION_BYTES;
-            volumes.resize(member, used * 100 / percent);
+            long used = pool.bytesBelow(member, "store") + pool.bytesBelow(member, "raft/log") + OVERHEAD_BYTES;
+            pool.volumes().resize(member, used * 100 / percent);
         }
         RecoveryChecks.assertServes(pool, pool.members());
     }

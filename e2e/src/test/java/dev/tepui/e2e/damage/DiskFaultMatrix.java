@@ -66,11 +66,13 @@ public final class DiskFaultMatrix {
                 Application application = new Application(pool.addresses());
                 Ballast ballast = new Ballast(pool)) {
             ballast.fill(setting.percentFull());
-            application.startLoad();
+            application.startLightLoad();
             do {
                 System.out.println(Instant.now() + " " + scenario);
                 player.play(new DiskFaultRound(scenario, pool, application));
                 pool.members().forEach(ballast::assertComplete);
+                // The garbage of several rounds would make an almost full volume low, which rejects writes.
+                ballast.fitVolumes(setting.percentFull());
                 scenario = DiskFaultScenario.of(scenario.seed() + 1);
             } while (continues() && scenario.setting().equals(setting));
         }

@@ -167,7 +167,7 @@ public final class DiskFaultRound {
     public void assertRecovered() {
         RecoveryChecks.assertRecovered(pool, application);
         report("the pool has recovered");
-        pool.members().forEach(pool::scrub);
+        pool.scrubAll();
         pool.awaitHealthy();
         assertThat(pool.exits()).allMatch(exit -> DISK_EXIT_CODES.contains(exit.code()));
     }

@@ -4,6 +4,7 @@ import static dev.tepui.e2e.damage.SupervisedPool.patiently;
 
 import java.time.Duration;
 import java.util.List;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** What must hold after a fault during which requests may have failed. */
@@ -46,6 +47,9 @@ final class RecoveryChecks {
                 for (int key = 0; key < KEYS; key++) {
                     Application.writeKey(client, key);
                 }
+            } catch (SdkException e) {
+                // A timeout reports only the last failed assertion, and no exception.
+                throw new AssertionError("member " + member + " has failed a write: " + e.getMessage(), e);
             }
         }
     }

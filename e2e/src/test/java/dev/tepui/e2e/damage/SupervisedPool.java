@@ -286,7 +286,19 @@ final class SupervisedPool implements AutoCloseable {
 
     /** Waits until a member has checked all its files. */
     void scrub(int member) {
+        scrub(member, System.currentTimeMillis());
+    }
+
+    /** Waits until all members have checked their files, which they do concurrently. */
+    void scrubAll() {
         long now = System.currentTimeMillis();
+        members()
+                .forEach(member -> patiently("member " + member + " responds")
+                        .untilAsserted(() -> requestVerification(member, now)));
+        members().forEach(member -> scrub(member, now));
+    }
+
+    private void scrub(int member, long now) {
         patiently("member " + member + " has checked its files").until(() -> {
             JsonNode scrub = status(member).at("/integrity/scrub");
             boolean isDone = scrub.path("verifiedAtMillis").asLong() >= now;
