@@ -90,10 +90,7 @@ class StuckReplicaTest {
     void shouldLeaveTheGroupToTheOthersUntilItAppliesAgain() {
         Member leader = pool.leader(0);
         RaftReplica stuck = (RaftReplica) leader.replica(0);
-        DiskFailover failover = new DiskFailover(
-                PeerIds.endpoint(leader.address),
-                List.of(stuck),
-                GroupServices.of(stuck.node()).connector());
+        DiskFailover failover = failoverOf(leader);
         leader.machines.get(0).disk = disk;
         stuck.propose("k=waits".getBytes(StandardCharsets.UTF_8));
 
@@ -104,6 +101,44 @@ class StuckReplicaTest {
         disk.complete(null);
         pollUntil(failover, () -> !stuck.isWithdrawn());
         pool.awaitEqualContent(0);
+    }
+
+    /** Its state machine never learns that it leads, and the remaining member needs its vote. */
+    @Test
+    void shouldGiveUpALeadershipThatItReceivedFromAMemberThatThenStopped() {
+        Member leader = pool.leader(0);
+        Member stuck = pool.follower(0);
+        RaftReplica replica = (RaftReplica) stuck.replica(0);
+        stuck.machines.get(0).disk = disk;
+        await().atMost(Pool.PATIENCE).until(() -> {
+            pool.put(0, "k", "waits");
+            return disk.getNumberOfDependents() > 0;
+        });
+        long written = lastIndex(pool.leader(0));
+        await().atMost(Pool.PATIENCE).until(() -> {
+            pool.running().forEach(member -> member.replica(0).transferLeadership(stuck.address));
+            // The stuck replica votes only for a member that has the entry with which its term began.
+            return replica.node().isLeader() && pool.running().stream().allMatch(member -> lastIndex(member) > written);
+        });
+        pool.kill(leader);
+
+        pollUntil(failoverOf(stuck), replica::isWithdrawn);
+
+        pool.put(0, "k", "passes");
+        disk.complete(null);
+        pool.awaitEqualContent(0);
+    }
+
+    private static long lastIndex(Member member) {
+        return GroupServices.of(((RaftReplica) member.replica(0)).node()).log().getLastLogIndex();
+    }
+
+    private static DiskFailover failoverOf(Member member) {
+        RaftReplica replica = (RaftReplica) member.replica(0);
+        return new DiskFailover(
+                PeerIds.endpoint(member.address),
+                List.of(replica),
+                GroupServices.of(replica.node()).connector());
     }
 
     private void write(Member leader) {
