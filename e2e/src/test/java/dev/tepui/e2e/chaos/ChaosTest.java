@@ -46,7 +46,7 @@ class ChaosTest {
     @Test
     @Slow
     @Timeout(value = 1, unit = TimeUnit.DAYS)
-    void shouldSurviveDiskFaults() {
+    void shouldSurviveDiskFaults() throws Exception {
         try (JsonClient client = new JsonClient()) {
             DiskFaultMatrix.play(
                     "ChaosTest#shouldSurviveDiskFaults", directory, new BurstsDuringDiskFaults(client, new Journal()));

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Plays the {@link DiskFaultScenario scenarios} of consecutive seeds, with a new pool whenever their setting changes.
@@ -33,23 +32,23 @@ public final class DiskFaultMatrix {
      *
      * @param test the class and method of the caller, for the command that repeats a failure
      */
-    public static void play(String test, Path directory, Player player) {
+    public static void play(String test, Path directory, Player player) throws Exception {
         DiskFaultMatrix matrix = new DiskFaultMatrix(player);
         while (matrix.continues()) {
             Path poolDirectory = directory.resolve("from-seed-" + matrix.scenario.seed());
             try {
                 matrix.playOnOnePool(Files.createDirectories(poolDirectory));
-            } catch (TestAbortedException e) {
-                throw e;
             } catch (Exception | AssertionError e) {
                 long seed = matrix.scenario.seed();
                 String report = """
-                        Seed %d failed: %s
+                        Seed %d failed.
                         The scenario was: %s
                         Repeat it with: make test-one T='%s' SLOW=1 ARGS='-Dtepui.seed=%d -Dtepui.faults.rounds=1'
                         Logs and data are in %s.
-                        """.formatted(seed, e.getMessage(), matrix.scenario, test, seed, poolDirectory);
-                throw new AssertionError(report, e);
+                        """.formatted(seed, matrix.scenario, test, seed, poolDirectory);
+                // The type of the exception decides whether the test has failed or is skipped.
+                e.addSuppressed(new AssertionError(report));
+                throw e;
             }
             DirectoryTree.delete(poolDirectory);
         }

@@ -60,7 +60,7 @@ class RandomDamageTest {
     @SystemTest
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
-    void shouldRecoverFromDiskFaults() {
+    void shouldRecoverFromDiskFaults() throws Exception {
         DiskFaultMatrix.play("RandomDamageTest#shouldRecoverFromDiskFaults", directory, round -> {
             round.beginFault();
             round.endFault();
