@@ -23,13 +23,17 @@ final class DownloadThrottle implements SnapshotThrottle {
     }
 
     void beginDownload() {
-        hadRoom = space.allowsReplacement();
+        hadRoom = false;
         pauses.set(0);
     }
 
     @Override
     public long throttledByThroughput(long bytes) {
         askedMillis = Utils.monotonicMs();
+        // JRaft deletes the files of a cancelled download only after the next one has begun.
+        if (space.allowsReplacement()) {
+            hadRoom = true;
+        }
         boolean hasRoom = space.allowsMore();
         pauses.updateAndGet(before -> hasRoom ? 0 : before + 1);
         return hasRoom ? bytes : 0;

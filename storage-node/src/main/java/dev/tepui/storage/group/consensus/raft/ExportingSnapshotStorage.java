@@ -58,7 +58,7 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
         sources.downloads().beginDownload();
         SnapshotCopier copier = super.startToCopyFrom(uri, options);
         if (copier != null) {
-            SnapshotWriteback.start(copier, incoming);
+            DownloadWatch.start(copier, incoming);
         }
         return copier;
     }

@@ -39,8 +39,21 @@ class DownloadThrottleTest {
         assertThat(throttle.hasUsedUpRoom()).isEqualTo(isAsked);
     }
 
+    @Test
+    void shouldCountTheRoomThatTheFilesOfACancelledDownloadLeave() {
+        beginWith(30);
+        freeBytes.set(150);
+        throttle.throttledByThroughput(10);
+
+        freeBytes.set(24);
+        IntStream.range(0, 10).forEach(retry -> throttle.throttledByThroughput(10));
+
+        assertThat(throttle.hasUsedUpRoom()).isTrue();
+    }
+
     private void beginWith(long free) {
         freeBytes.set(free);
         throttle.beginDownload();
+        throttle.throttledByThroughput(1);
     }
 }

@@ -14,22 +14,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Syncs the file of a Raft snapshot that is being received, in small steps. JRaft syncs only a complete file, which
- * would delay the fsyncs of all Raft logs on that disk for a tenth of a second.
+ * Accompanies the download of a Raft snapshot.
+ *
+ * <ul>
+ *   <li>It syncs the current file in small steps. JRaft syncs only a complete file, which would delay the fsyncs of all
+ *       Raft logs on that disk for a tenth of a second.
+ *   <li>It ends the download at the first failure. JRaft would try each remaining file for two seconds.
+ * </ul>
  */
-final class SnapshotWriteback {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriteback.class);
+final class DownloadWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(DownloadWatch.class);
     private static final Duration PERIOD = Duration.ofMillis(50);
 
-    private SnapshotWriteback() {}
+    private DownloadWatch() {}
 
-    /** Syncs the newest file of a directory, which need not exist yet, until the copy has ended. */
+    /** Runs until the copy has ended. The directory need not exist yet. */
     static void start(SnapshotCopier copier, Path directory) {
-        Thread.ofPlatform().daemon().name("snapshot-writeback").start(() -> {
+        Thread.ofPlatform().daemon().name("snapshot-download").start(() -> {
             Thread copying = Thread.startVirtualThread(() -> join(copier));
             try {
                 while (!copying.join(PERIOD)) {
-                    syncNewest(directory);
+                    if (copier.isOk()) {
+                        syncNewest(directory);
+                    } else {
+                        copier.cancel();
+                    }
                 }
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
