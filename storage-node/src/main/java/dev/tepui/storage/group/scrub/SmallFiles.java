@@ -30,8 +30,7 @@ public final class SmallFiles {
             }
         } catch (IOException e) {
             problem = FailureText.of(e);
-            cause = Damage.Cause.of(e)
-                    .orElseThrow(() -> new StoreException("cannot read " + file + ": " + FailureText.of(e), e));
+            cause = Damage.Cause.of(file, e);
         }
         try {
             DurableFiles.replace(file, content);

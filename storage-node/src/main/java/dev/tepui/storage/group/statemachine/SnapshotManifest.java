@@ -4,7 +4,6 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
-import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
@@ -45,7 +44,7 @@ public record SnapshotManifest(int group, StateMachine.Position position, List<S
             bytes = Files.readAllBytes(directory.resolve(FILE));
         } catch (IOException e) {
             String message = "cannot read the manifest of the snapshot in " + directory;
-            Damage.Cause cause = Damage.Cause.of(e).orElseThrow(() -> new StoreException(message, e));
+            Damage.Cause cause = Damage.Cause.of(directory.resolve(FILE), e);
             Damage damage = new Damage(Damage.Extent.FILE, Damage.Finder.SNAPSHOT, directory.resolve(FILE));
             throw new DamageException(damage.withCause(cause), message, e);
         }

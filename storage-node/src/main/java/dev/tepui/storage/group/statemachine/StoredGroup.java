@@ -70,7 +70,7 @@ public record StoredGroup(Store store, Shard shard) {
         store.write(begin);
         store.flush();
 
-        store.write(deletion(replaced));
+        store.write(deletion(GroupRanges.of(replaced, store)));
         store.importFiles(directory, manifest.files());
 
         WriteBatch end = new WriteBatch();
@@ -82,7 +82,12 @@ public record StoredGroup(Store store, Shard shard) {
 
     /** Durable on return. */
     void remove(Shard owned) {
-        WriteBatch batch = deletion(presentHashes(owned));
+        List<Store.Range> ranges = GroupRanges.of(presentHashes(owned), store);
+        if (ImportMarker.of(store, shard) != null) {
+            // The replacement may need the space. This precedes the tombstones, which must not be dropped with a file.
+            store.dropFiles(ranges);
+        }
+        WriteBatch batch = deletion(ranges);
         batch.delete(Family.META, StoreLayout.applied(shard.group()));
         batch.delete(Family.META, StoreLayout.importing(shard.group()));
         batch.delete(Family.META, StoreLayout.bootstrap(shard.group()));
@@ -140,9 +145,9 @@ public record StoredGroup(Store store, Shard shard) {
                 one.group(), Math.min(one.firstHash(), other.firstHash()), Math.max(one.lastHash(), other.lastHash()));
     }
 
-    private WriteBatch deletion(Shard hashes) {
+    private static WriteBatch deletion(List<Store.Range> ranges) {
         WriteBatch batch = new WriteBatch();
-        for (Store.Range range : GroupRanges.of(hashes, store)) {
+        for (Store.Range range : ranges) {
             batch.deleteRange(range.family(), range.from(), range.to());
         }
         return batch;

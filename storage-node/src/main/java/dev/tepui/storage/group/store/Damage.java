@@ -7,7 +7,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Data on this member's volume that cannot be read or trusted.
@@ -28,15 +27,21 @@ public record Damage(Extent extent, Finder finder, Path file, Store.Range range,
         /** The operating system's text for EIO. */
         public static final String READ_ERROR_TEXT = "Input/output error";
 
-        /** Empty if the failure is not about the file, such as an interrupt or a lack of permissions or descriptors. */
-        public static Optional<Cause> of(Exception failure) {
+        /**
+         * Returns what the failure to read a file shows.
+         *
+         * @throws StoreException if it is not about the file, such as an interrupt or a lack of descriptors
+         */
+        public static Cause of(Path file, Exception failure) {
             if (String.valueOf(failure.getMessage()).contains(READ_ERROR_TEXT)) {
-                return Optional.of(READ_ERROR);
+                return READ_ERROR;
             }
-            boolean isOfProcess = failure instanceof FileSystemException && !(failure instanceof NoSuchFileException)
+            if (failure instanceof FileSystemException && !(failure instanceof NoSuchFileException)
                     || failure instanceof FileNotFoundException
-                    || failure instanceof ClosedChannelException;
-            return isOfProcess ? Optional.empty() : Optional.of(CORRUPTION);
+                    || failure instanceof ClosedChannelException) {
+                throw new StoreException("cannot read " + file + ": " + FailureText.of(failure), failure);
+            }
+            return CORRUPTION;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.repair;
 
 import dev.tepui.storage.group.store.Damage;
+import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incidents;
@@ -16,9 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the data of open incidents again, on a thread of its own, and records the results. Thread-safe. */
 final class DamageRechecks implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DamageRechecks.class);
+
     /** Each check reads a whole file, so the pauses grow with the age of the incident. */
     private static final long PAUSE_MIN_MILLIS = 1_000;
 
@@ -87,6 +92,7 @@ final class DamageRechecks implements AutoCloseable {
             if (withdrawn.isEmpty()) {
                 throw e;
             }
+            LOG.warn("cannot check damaged data again; retrying reason={}", FailureText.of(e));
         }
         parts.store().resumeCompactions();
         return new Result(!withdrawn.isEmpty(), withdrawn.stream().anyMatch(Incident::isInLog));

@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -8,17 +9,21 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DamageTest {
+    private static final Path FILE = Path.of("position");
+
     @Test
     void shouldTreatMissingAndWrongContentAsCorruption() {
         assertThat(List.of(
                         new NoSuchFileException("position"),
                         new IOException("the checksum is wrong"),
                         new NumberFormatException()))
-                .allSatisfy(failure -> assertThat(Damage.Cause.of(failure)).contains(Damage.Cause.CORRUPTION));
+                .allSatisfy(
+                        failure -> assertThat(Damage.Cause.of(FILE, failure)).isEqualTo(Damage.Cause.CORRUPTION));
     }
 
     @Test
@@ -26,7 +31,8 @@ class DamageTest {
         assertThat(List.of(
                         new FileSystemException("position", null, "Input/output error"),
                         new IOException("Input/output error")))
-                .allSatisfy(failure -> assertThat(Damage.Cause.of(failure)).contains(Damage.Cause.READ_ERROR));
+                .allSatisfy(
+                        failure -> assertThat(Damage.Cause.of(FILE, failure)).isEqualTo(Damage.Cause.READ_ERROR));
     }
 
     @Test
@@ -36,6 +42,8 @@ class DamageTest {
                         new FileSystemException("position", null, "Too many open files"),
                         new FileNotFoundException("position (Too many open files)"),
                         new ClosedByInterruptException()))
-                .allSatisfy(failure -> assertThat(Damage.Cause.of(failure)).isEmpty());
+                .allSatisfy(failure -> assertThatThrownBy(() -> Damage.Cause.of(FILE, failure))
+                        .isInstanceOf(StoreException.class)
+                        .hasCause(failure));
     }
 }

@@ -89,7 +89,7 @@ record LogVerification(LogStore store, RaftSettings settings, Set<Integer> runni
         Optional<RocksDBException> failure = RocksFiles.failureOf(() -> RocksFiles.verifyTable(file, pacer));
         if (failure.isPresent() && store.call(RocksFiles::tables).containsKey(file)) {
             RocksDBException e = failure.get();
-            Damage.Cause cause = RocksFiles.causeOf(e).orElseThrow(() -> RocksFiles.ofVerifying(file, e));
+            Damage.Cause cause = RocksFiles.causeIn(file, e);
             throw new DamageException(
                     new Damage(Damage.Extent.LOG, Finder.SCRUB, file).withCause(cause), e.getMessage(), e);
         }

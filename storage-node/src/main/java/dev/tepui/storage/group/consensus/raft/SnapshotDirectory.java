@@ -70,8 +70,7 @@ record SnapshotDirectory(Path root) {
                 // A purge has replaced it meanwhile.
                 return verify(finder);
             }
-            Damage.Cause cause = Damage.Cause.of(e)
-                    .orElseThrow(() -> new StoreException("cannot read " + latest.get() + ": " + FailureText.of(e), e));
+            Damage.Cause cause = Damage.Cause.of(latest.get(), e);
             throw new DamageException(
                     new Damage(Damage.Extent.LOG, finder, latest.get()).withCause(cause),
                     "the Raft snapshot in " + latest.get() + " is damaged: " + FailureText.of(e),

@@ -74,10 +74,9 @@ final class FileImports {
                     RocksFiles.verifyTable(file, false);
                 }
             } catch (IOException | EncodingException | RocksDBException e) {
-                Damage.Cause cause = (e instanceof RocksDBException table
-                                ? RocksFiles.causeOf(table)
-                                : Damage.Cause.of(e))
-                        .orElseThrow(() -> new StoreException("cannot read " + file + ": " + FailureText.of(e), e));
+                Damage.Cause cause = e instanceof RocksDBException table
+                        ? RocksFiles.causeIn(file, table)
+                        : Damage.Cause.of(file, e);
                 Damage damage = new Damage(Damage.Extent.FILE, Damage.Finder.SNAPSHOT, file).withCause(cause);
                 reports.report(damage, FailureText.of(e));
                 throw new DamageException(damage, "the received file " + file + " is damaged: " + FailureText.of(e), e);

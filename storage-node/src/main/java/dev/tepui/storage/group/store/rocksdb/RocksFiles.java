@@ -57,6 +57,11 @@ public final class RocksFiles {
                 : Optional.empty();
     }
 
+    /** Returns what a failed check of a file shows. Throws a {@link StoreException} if that is not damage. */
+    public static Damage.Cause causeIn(Path file, RocksDBException e) {
+        return causeOf(e).orElseThrow(() -> ofVerifying(file, e));
+    }
+
     /** Returns the damage that a failure of a database shows, if any. */
     public static Optional<Damage> damageOf(
             RocksDBException e, Path directory, Damage.Extent extent, Damage.Finder finder) {

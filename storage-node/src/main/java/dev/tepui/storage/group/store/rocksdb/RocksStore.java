@@ -386,6 +386,17 @@ public final class RocksStore implements Store {
     }
 
     @Override
+    public void dropFiles(List<Range> ranges) {
+        long sequence = latestSequence();
+        flush();
+        if (!hasSnapshotBefore(sequence)) {
+            ranges.stream()
+                    .filter(range -> StoreIntegrity.REPLACEABLE_IN_PART.contains(range.family()))
+                    .forEach(integrity::deleteFilesIn);
+        }
+    }
+
+    @Override
     public boolean tryDiscard(Damage tableFile) {
         // Without the file's tombstones, older entries would reappear.
         WriteBatch deletion = new WriteBatch();
@@ -396,7 +407,8 @@ public final class RocksStore implements Store {
         write(deletion);
         flush();
         exports.invalidateBefore(latestSequence());
-        return integrity.tryDelete(tableFile);
+        integrity.deleteFilesIn(tableFile.range());
+        return !integrity.list().containsKey(tableFile.file());
     }
 
     @Override

@@ -41,7 +41,7 @@ final class StoreIntegrity implements VerifiableFiles {
     private static final Logger LOG = LoggerFactory.getLogger(StoreIntegrity.class);
 
     /** The large families. The others are needed to open and remove a replica. */
-    private static final Set<Family> REPLACEABLE_IN_PART = Set.of(Family.ITEMS, Family.CHANGES, Family.EXPIRY);
+    static final Set<Family> REPLACEABLE_IN_PART = Set.of(Family.ITEMS, Family.CHANGES, Family.EXPIRY);
 
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
@@ -136,12 +136,12 @@ final class StoreIntegrity implements VerifiableFiles {
         gate.enter();
         try {
             if (!RocksFiles.isTable(file)) {
-                return find(directory.database(), Pacer.NONE).map(e -> damage.withCause(causeOf(file, e)));
+                return find(directory.database(), Pacer.NONE).map(e -> damage.withCause(RocksFiles.causeIn(file, e)));
             }
             Optional<LiveFileMetaData> live = metadata(file);
             // Requests read the page cache, which can hold a wrong copy of an intact file.
             return live.flatMap(table -> find(file, Pacer.NONE).or(() -> findInPageCache(file)))
-                    .map(e -> damage.withCause(causeOf(file, e)))
+                    .map(e -> damage.withCause(RocksFiles.causeIn(file, e)))
                     .map(now -> now.range() == null
                             ? locate(live.get(), now)
                             : now.withUnreadable(unreadablePart(file, now.range())));
@@ -215,13 +215,12 @@ final class StoreIntegrity implements VerifiableFiles {
         }
     }
 
-    /** Deletes a file whose range has been deleted durably. Returns whether it is gone. */
-    synchronized boolean tryDelete(Damage damage) {
-        Store.Range range = damage.range();
+    /** Deletes the files that lie inside a range, except those of level 0 and of a compaction in progress. */
+    synchronized void deleteFilesIn(Store.Range range) {
         gate.enter();
         try {
             database.deleteFilesInRanges(families.get(range.family()), List.of(range.from(), range.to()), false);
-            return metadata(damage.file()).isEmpty();
+
         } catch (RocksDBException e) {
             throw ofWrite("deleting a file of", e);
         } finally {
@@ -246,7 +245,7 @@ final class StoreIntegrity implements VerifiableFiles {
         gate.enter();
         try {
             find(file, pacer).ifPresent(e -> {
-                Damage found = new Damage(Extent.STORE, Finder.SCRUB, file).withCause(causeOf(file, e));
+                Damage found = new Damage(Extent.STORE, Finder.SCRUB, file).withCause(RocksFiles.causeIn(file, e));
                 if (RocksFiles.isTable(file)) {
                     report(found, e.getMessage());
                 } else {
@@ -272,9 +271,5 @@ final class StoreIntegrity implements VerifiableFiles {
 
     private static Optional<RocksDBException> findInPageCache(Path table) {
         return RocksFiles.failureOf(() -> RocksFiles.verifyTable(table, false));
-    }
-
-    private static Damage.Cause causeOf(Path file, RocksDBException e) {
-        return RocksFiles.causeOf(e).orElseThrow(() -> RocksFiles.ofVerifying(file, e));
     }
 }
