@@ -51,7 +51,8 @@ public interface Store extends ReadView, AutoCloseable {
     /** Reads exported files completely, and throws a {@link DamageException} if one is damaged. */
     default void verifyFiles(Path directory, List<String> files) {}
 
-    /*     * Flushes, and deletes the files of items, changes and expiry times that lie inside the ranges. This frees their
+    /**
+     * Flushes, and deletes the files of items, changes and expiry times that lie inside the ranges. This frees their
      * space without a compaction, but leaves an arbitrary part of their history. The caller must therefore have marked
      * the ranges as invalid, and must delete them next. No file is deleted while an earlier snapshot is open.
      */

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +66,7 @@ public final class RocksStore implements Store {
     private final RateLimiter limiter = RocksTuning.limiter(handles);
     private final Compactions compactions;
     private final RocksDB database;
+    private final RocksProperties properties;
     private final StoreIntegrity integrity;
     private final RocksView.Source source;
 
@@ -107,6 +107,7 @@ public final class RocksStore implements Store {
         boolean isDamaged =
                 isLenient || StoreIntegrity.damagedFiles(reports).findAny().isPresent();
         this.database = openDatabase(limits, isDamaged);
+        this.properties = new RocksProperties(database, families, cache, gate);
         this.integrity = new StoreIntegrity(database, families, directory, gate, reports);
         this.source = new RocksView.Source(database, families, values, integrity);
         if (isLenient) {
@@ -314,14 +315,7 @@ public final class RocksStore implements Store {
      */
     @Override
     public Map<String, Long> memoryBytes() {
-        return readProperties(() -> {
-            Map<String, Long> result = new LinkedHashMap<>();
-            result.put("block_cache", cache.getUsage());
-            result.put("block_cache_pinned", cache.getPinnedUsage());
-            result.put("memtables", database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"));
-            result.put("table_readers", database.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem"));
-            return result;
-        });
+        return properties.memoryBytes();
     }
 
     /** Returns the directory of the table files. */
@@ -341,15 +335,12 @@ public final class RocksStore implements Store {
 
     /** Reads the counters that RocksDB maintains even without statistics, so they add no cost to a write. */
     public WriteStalls writeStalls() {
-        return readProperties(() -> new WriteStalls(
-                Long.parseLong(database.getMapProperty("rocksdb.dbstats").get("db.user_write_stall_micros")),
-                database.getLongProperty("rocksdb.is-write-stopped") != 0,
-                database.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes")));
+        return properties.writeStalls();
     }
 
     @Override
     public long diskBytes(Family family) {
-        return readProperties(() -> database.getLongProperty(families.get(family), "rocksdb.total-sst-files-size"));
+        return properties.diskBytes(family);
     }
 
     @Override
@@ -431,12 +422,7 @@ public final class RocksStore implements Store {
     }
 
     SstFiles files(Family family) {
-        gate.enter();
-        try {
-            return SstFiles.of(family, database.getColumnFamilyMetaData(families.get(family)));
-        } finally {
-            gate.leave();
-        }
+        return properties.files(family);
     }
 
     /** Compacts a range through all levels. Closing the store cancels it. */
@@ -453,35 +439,12 @@ public final class RocksStore implements Store {
 
     /** The sequence number of the latest write. */
     long latestSequence() {
-        gate.enter();
-        try {
-            return database.getLatestSequenceNumber();
-        } finally {
-            gate.leave();
-        }
+        return properties.latestSequence();
     }
 
     /** Whether a snapshot is open that does not see all writes up to a sequence number. */
     boolean hasSnapshotBefore(long sequence) {
-        return readProperties(() -> {
-            long oldest = database.getLongProperty("rocksdb.oldest-snapshot-sequence");
-            return oldest != 0 && oldest < sequence;
-        });
-    }
-
-    private interface PropertyRead<T> {
-        T run() throws RocksDBException;
-    }
-
-    private <T> T readProperties(PropertyRead<T> read) {
-        gate.enter();
-        try {
-            return read.run();
-        } catch (RocksDBException e) {
-            throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
-        } finally {
-            gate.leave();
-        }
+        return properties.hasSnapshotBefore(sequence);
     }
 
     /** Returns the migration of files that were written before encryption was enabled. Requires a key ring. */
