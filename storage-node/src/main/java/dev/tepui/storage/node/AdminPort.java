@@ -72,7 +72,7 @@ final class AdminPort {
         fences.register(routes);
         new TenantAdmin(tables, groups, backups.hasObjectStore()).register(routes, fences);
         new TakeoverAdmin(new TableHoldGate(tables, groups, backups.hasObjectStore()), configuration.region())
-                .register(routes);
+                .register(routes, fences);
         new MemberAdmin(status, pool.membership(), pool.leadership()).register(routes);
         new RecoveryAdmin(pool.recovery(), pool.poisonEntries(), pool.placements()).register(routes, status);
         new DifferenceAdmin(pool.locals(), pool::replicas).register(routes);

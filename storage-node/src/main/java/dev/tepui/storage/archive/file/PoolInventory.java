@@ -30,7 +30,7 @@ public record PoolInventory(
         Takeover takeover = Takeover.of(catalogue);
         return new PoolInventory(
                 heartbeatMillis,
-                takeover.lineages(catalogue.tables()),
+                takeover.lineages(catalogue),
                 takeover.isTakenOver() ? takeover.superseded() : Map.of(),
                 List.copyOf(catalogue.tenants().all()));
     }

@@ -45,7 +45,7 @@ final class HeldTableTracker {
         if (takeover.tables().isEmpty() || !parts.leads().test(Replica.CATALOGUE)) {
             return CompletableFuture.completedFuture(null);
         }
-        Takeover following = takeover.following(catalogue.tables());
+        Takeover following = takeover.following(catalogue);
         if (!following.equals(takeover)) {
             return parts.takeover().update(UnaryOperator.identity());
         }

@@ -83,7 +83,28 @@ final class LostPoolTakeover implements ArchiveTask {
         }
     }
 
+    /**
+     * Records the predecessors of a pool that gets its object store, or another one, after it has searched. Call it
+     * before the pool's first state is written there.
+     */
+    static void notePredecessors(ArchiveContext parts) {
+        PoolFiles own = parts.location().files();
+        if (own.version() > 0 || !parts.catalogue().current().get().supports(PoolFeature.DISASTER_RECOVERY)) {
+            return;
+        }
+        List<String> others = own.others().stream().map(PoolFiles::pool).toList();
+        UnaryOperator<Takeover> change = latest -> latest.isTakenOver()
+                ? latest.awaiting(others.stream()
+                        .filter(other -> !latest.superseded().containsKey(other))
+                        .toList())
+                : latest;
+        if (!others.isEmpty()) {
+            parts.threads().await(parts.takeover().update(change));
+        }
+    }
+
     private void scan(long nowMillis) {
+        notePredecessors(parts);
         List<PoolFiles> others = parts.location().files().others();
         List<String> takenOver =
                 others.isEmpty() ? List.of() : ownState(nowMillis).takenOver();

@@ -79,6 +79,9 @@ final class PoolStateWriter implements ArchiveTask {
         PoolFiles files = parts.location().files();
         List<RestorableTable> tables = restorableTables(catalogue, now);
         PoolState before = files.intactState();
+        if (before == null) {
+            LostPoolTakeover.notePredecessors(parts);
+        }
         write(parts, new PoolState(now, tables, before == null ? List.of() : before.takenOver()));
         PoolState stored = files.state();
         if (stored == null || stored.writtenAtMillis() < now) {

@@ -83,6 +83,11 @@ public record Takeover(
         return new Takeover(revision, true, null, pools, declaredLost, superseded, all);
     }
 
+    /** The state of a pool that finds these predecessors in a new object store location, after its first search. */
+    public Takeover awaiting(List<String> pools) {
+        return new Takeover(revision, isSearched, problem, pools, declaredLost, superseded, tables);
+    }
+
     /** The state after the backups of all predecessors have been taken over. */
     public Takeover takenOver() {
         return new Takeover(revision, isSearched, null, List.of(), declaredLost, superseded, tables);
@@ -126,11 +131,11 @@ public record Takeover(
      * Returns the state that matches the pool's own tables. A hold ends when a table of that name has its data, so a
      * failed restore leaves it in place. The entry is removed when that table is deleted.
      */
-    public Takeover following(Map<String, Table> own) {
+    public Takeover following(Catalogue own) {
         SortedMap<String, LostTable> all = new TreeMap<>();
         tables.forEach((name, lost) -> {
             Table table = own.get(name);
-            if (lost.successor() == null && !hasData(table)) {
+            if (lost.successor() == null && (!hasData(table) || isPlaceholder(table, own))) {
                 all.put(name, lost);
             } else if (hasData(table) && isSuccessor(table, lost)) {
                 all.put(name, new LostTable(lost.lineage(), null, table.id()));
@@ -139,23 +144,41 @@ public record Takeover(
         return with(all);
     }
 
+    /** The table that was created empty under the name of a held table, before the pool knew its predecessors. */
+    public Optional<Table> placeholder(String name, Catalogue own) {
+        return held(name).map(lost -> own.get(name)).filter(table -> hasData(table) && isPlaceholder(table, own));
+    }
+
+    private static boolean isPlaceholder(Table table, Catalogue own) {
+        return own.loadingJob(table) == null
+                && table.generation().restore() == null
+                && table.definition().replicas().isEmpty()
+                && table.migration() == null;
+    }
+
     /** A table that exists before the takeover cannot have been restored from a predecessor's backup. */
     private boolean isSuccessor(Table table, LostTable lost) {
         return lost.successor() == null ? isTakenOver() : lost.successor().equals(table.id());
     }
 
     /** The tables that this pool's own successor has to hold back: its own, and those that it still holds back. */
-    public List<TableLineage> lineages(Map<String, Table> own) {
+    public List<TableLineage> lineages(Catalogue own) {
         Takeover current = following(own);
         Stream<TableLineage> served =
-                own.values().stream().filter(Takeover::hasData).map(current::lineage);
+                own.tables().values().stream().filter(Takeover::hasData).map(current::lineage);
         // Until the takeover, a successor finds the held tables at the predecessors.
-        Stream<TableLineage> held = isTakenOver() ? current.held().stream().map(LostTable::lineage) : Stream.empty();
+        Stream<TableLineage> held = current.held().stream()
+                .map(LostTable::lineage)
+                .filter(lineage -> isTakenOver() && !hasData(own.get(lineage.name())));
         return Stream.concat(served, held).toList();
     }
 
     private TableLineage lineage(Table table) {
         LostTable lost = tables.get(table.name());
+        if (lost != null && lost.successor() == null) {
+            // Only an administrator can choose between a placeholder and the held table.
+            return new TableLineage(table.name(), List.of(), lost.lineage().regions());
+        }
         List<String> ids = new ArrayList<>(List.of(table.id()));
         if (lost != null) {
             ids.addAll(lost.lineage().tableIds());

@@ -7,12 +7,16 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
+import dev.tepui.storage.model.command.Attempt;
+import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
+import dev.tepui.storage.pool.catalogue.PlaceholderRemoval;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The admin routes for disaster recovery. They report the tables that the pool holds back and accept the
@@ -25,7 +29,16 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
     private static final int NAMES_IN_STATUS = 5;
 
     /** Adds the routes. */
-    public void register(AdminRoutes routes) {
+    public void register(AdminRoutes routes, FenceAdmin fences) {
+        PlaceholderRemoval placeholders = new PlaceholderRemoval(gate.tables(), gate.groups());
+        Function<AdminRequest, Attempt> attempt =
+                request -> fences.attempt(request.headers(), "/v1/tables/" + request.table());
+        routes.addAccountRoute(
+                "DELETE /v1/placeholders/(.*)",
+                request -> respond(placeholders.remove(request.table(), attempt.apply(request))));
+        routes.addAccountRoute(
+                "PUT /v1/placeholders/(.*)",
+                request -> respond(placeholders.reopen(request.table(), attempt.apply(request))));
         routes.addAccountRoute(
                 "GET /v1/takeover",
                 request -> get(request.account(), request.account().qualify(request.queryParameter("table"))));
@@ -33,6 +46,11 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
                 "PUT /v1/takeover",
                 request ->
                         request.body(Bodies.RecoveryDecision.class).thenCompose(body -> put(request.account(), body)));
+    }
+
+    private static CompletionStage<AdminResponse> respond(CompletionStage<Reply> change) {
+        return change.thenApply(
+                reply -> reply instanceof Reply.Rejected rejected ? AdminResponse.of(rejected) : AdminResponse.ok());
     }
 
     /** The state with an account's held tables, or only with the named one. */
@@ -70,9 +88,7 @@ public record TakeoverAdmin(TableHoldGate gate, String region) {
     }
 
     private static Takeover state(Catalogue catalogue, boolean hasObjectStore) {
-        return hasObjectStore
-                ? Takeover.of(catalogue).following(catalogue.tables())
-                : Takeover.NONE.found(List.of(), List.of());
+        return hasObjectStore ? Takeover.of(catalogue).following(catalogue) : Takeover.NONE.found(List.of(), List.of());
     }
 
     private static RecoveryState describe(Takeover takeover, List<HeldTable> tablesOrNull) {

@@ -44,14 +44,14 @@ public record TableHoldGate(Tables tables, Groups groups, boolean hasObjectStore
                     .thenCompose(done -> declare.apply(null));
         }
         return afterSearch(SEARCH_MILLIS, name).thenCompose(catalogue -> {
-            Takeover takeover = Takeover.of(catalogue).following(catalogue.tables());
+            Takeover takeover = Takeover.of(catalogue).following(catalogue);
             if (!takeover.isSearched() && catalogue.get(name) == null) {
                 throw new Groups.UnavailableException("The pool cannot create tables until it has checked its object"
                         + " store for the tables of a predecessor"
                         + (takeover.problem() == null ? "" : ": " + takeover.problem()));
             }
             boolean isHeld = source == null
-                    && !isLoading(catalogue.get(name))
+                    && isMissing(catalogue.get(name))
                     && takeover.held(name)
                             .filter(lost -> !isFilledByPeer(lost, definition))
                             .isPresent();
@@ -77,8 +77,8 @@ public record TableHoldGate(Tables tables, Groups groups, boolean hasObjectStore
         return new TakeoverUpdater(groups, tables::latest);
     }
 
-    private static boolean isLoading(Table tableOrNull) {
-        return tableOrNull != null && tableOrNull.status() == Table.Status.LOADING;
+    private static boolean isMissing(Table tableOrNull) {
+        return tableOrNull == null || tableOrNull.status() == Table.Status.DELETING;
     }
 
     /** A new replica stays CREATING until the peer has filled it. */

@@ -25,7 +25,7 @@ public record TakeoverUpdater(Groups groups, Supplier<CompletionStage<Catalogue>
                 throw new Groups.UnavailableException(PoolFeature.DISASTER_RECOVERY.rejection());
             }
             Takeover before = Takeover.of(catalogue);
-            Takeover after = change.apply(before.following(catalogue.tables())).following(catalogue.tables());
+            Takeover after = change.apply(before.following(catalogue)).following(catalogue);
             if (before.revision() > 0 && after.equals(before)) {
                 return CompletableFuture.completedFuture(null);
             }

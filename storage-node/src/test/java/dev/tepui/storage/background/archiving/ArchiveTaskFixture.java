@@ -2,6 +2,7 @@ package dev.tepui.storage.background.archiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
@@ -150,6 +151,12 @@ final class ArchiveTaskFixture {
                 calm.write(Replica.CATALOGUE, command).toCompletableFuture().join();
         assertThat(reply).isNotInstanceOf(Reply.Rejected.class);
         return reply;
+    }
+
+    /** Gives the pool a table and a state in the object store, so that no other pool is its predecessor. */
+    void establish() {
+        declare("own", false);
+        PoolStateWriter.write(parts(), new PoolState(time.nowMillis(), List.of(), List.of()));
     }
 
     /** Creates a table with or without continuous backups. */

@@ -36,8 +36,8 @@ class LostPoolTakeoverTest {
         live(old);
 
         ArchiveTaskFixture young = new ArchiveTaskFixture("young", time, store);
-        // A pool that has tables is no successor, so nothing is urgent.
-        young.declare("own", false);
+        // An established pool is no successor, so nothing is urgent.
+        young.establish();
         time.pass(LostPoolTakeover.SILENCE_MILLIS - 1);
         new LostPoolTakeover(young.parts()).run();
         // The pool may still be running: its last state is ten minutes old.
@@ -136,7 +136,7 @@ class LostPoolTakeoverTest {
                 .filter(name -> name.contains("/states/") || name.equals("catalogues/old"))
                 .forEach(name -> store.put(name, new byte[] {1, 2, 3}));
         ArchiveTaskFixture young = new ArchiveTaskFixture("young", time, store);
-        young.declare("own", false);
+        young.establish();
         new LostPoolTakeover(young.parts()).run();
         assertThat(young.catalogue().backups()).containsOnlyKeys("2");
     }

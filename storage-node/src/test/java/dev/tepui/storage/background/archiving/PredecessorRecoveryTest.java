@@ -6,18 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.group.statemachine.Machines;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RestoreSource;
+import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionRequest;
+import dev.tepui.storage.model.table.SimpleSettings;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.catalogue.PlaceholderRemoval;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.catalogue.Tables;
@@ -78,6 +84,74 @@ class PredecessorRecoveryTest {
         assertThat(point(young, "orders").orElseThrow().atMillis()).isEqualTo(130_000);
         assertThat(create(young, orders.definition(), null)).isInstanceOf(Reply.Rejected.class);
         assertThat(create(young, old.declare("new", false).definition(), null)).isInstanceOf(Reply.TableIs.class);
+    }
+
+    @Test
+    void shouldHoldATableThatWasCreatedBeforeThePoolHadItsObjectStore() {
+        Table empty = young.declare("orders", false);
+        young.declare("carts", false);
+
+        succeed(young);
+
+        assertThat(held(young)).containsExactly("orders");
+        assertThat(takeover(young).placeholder("orders", young.catalogue())).contains(empty);
+        assertThat(point(young, "orders").orElseThrow().atMillis()).isEqualTo(130_000);
+        assertThat(create(young, empty.definition(), null)).asString().contains("already exists");
+        assertThat(takeover(young).lineages(young.catalogue()))
+                .filteredOn(lineage -> lineage.name().equals("orders"))
+                .as("what a successor restores automatically")
+                .containsExactly(new TableLineage("orders", List.of(), List.of()));
+    }
+
+    @Test
+    void shouldRemoveOnlyAPlaceholderWithoutItems() {
+        Table table = young.declare("orders", false);
+        succeed(young);
+        PlaceholderRemoval removal = new PlaceholderRemoval(tables(young), young.calm);
+        ItemKey key = Machines.key(table.number(), 0, 1);
+
+        young.calm.write(0, Machines.put(key, Machines.item(1)));
+        assertThat(removal.remove("orders", null).toCompletableFuture().getNow(null))
+                .asString()
+                .contains("has items");
+        young.calm.write(0, Machines.delete(key));
+        young.apply(new Command.ChangeTable(
+                "orders",
+                TableChange.builder()
+                        .simple(SimpleSettings.NONE.withDeletionProtection(true))
+                        .build(),
+                time.nowMillis()));
+        assertThat(removal.remove("orders", null)).isCompleted();
+
+        assertThat(young.catalogue().get("orders").status()).isEqualTo(Table.Status.DELETING);
+        assertThat(young.calm.write(0, Machines.put(key, Machines.item(1))))
+                .as("a write of a member that does not know of the deletion yet")
+                .isCompletedWithValue(new Reply.NoSuchTable());
+        assertThat(held(young)).containsExactly("orders");
+    }
+
+    @Test
+    void shouldReopenAPlaceholderAfterAnInterruptedRemoval() {
+        Table table = young.declare("orders", false);
+        succeed(young);
+        young.calm.write(0, new Command.SealTable(table.number(), 1));
+
+        new PlaceholderRemoval(tables(young), young.calm).reopen("orders", null);
+
+        assertThat(young.calm.write(0, Machines.put(Machines.key(table.number(), 0, 1), Machines.item(1))))
+                .isCompletedWithValueMatching(Reply.Written.class::isInstance);
+    }
+
+    @Test
+    void shouldSearchAgainInACorrectedLocation() {
+        young.parts().takeover().update(takeover -> takeover.found(List.of(), List.of()));
+        young.declare("orders", false);
+        time.pass(TIMEOUT_MILLIS);
+
+        new PoolStateWriter(young.parts(), young.urgency).run();
+        live(young);
+
+        assertThat(held(young)).containsExactly("orders");
     }
 
     @Test
@@ -358,7 +432,7 @@ class PredecessorRecoveryTest {
 
     @Test
     void shouldHoldNothingInAnUpgradedPool() {
-        young.declare("own", false);
+        young.establish();
 
         succeed(young);
 
@@ -454,14 +528,18 @@ class PredecessorRecoveryTest {
         world.apply(Command.ofAll(world.calm.layout(), new Command.RemoveTable(table.number())));
     }
 
-    private Reply create(ArchiveTaskFixture world, TableDefinition definition, RestoreSource source) {
-        Tables tables = new ReplicatedTables(
+    private Tables tables(ArchiveTaskFixture world) {
+        return new ReplicatedTables(
                 world.calm,
                 () -> CompletableFuture.completedFuture(0L),
                 new ReplicatedTables.Follower(world::catalogue, () -> 0),
                 time,
                 new ReplicatedTables.Identity(
                         UUID::randomUUID, FakePoolTime.of(time::nowMillis), () -> world.pool, "east"));
+    }
+
+    private Reply create(ArchiveTaskFixture world, TableDefinition definition, RestoreSource source) {
+        Tables tables = tables(world);
         return new TableHoldGate(tables, world.calm, true)
                 .admit(definition, source, admitted -> tables.declare(definition, null, null, admitted))
                 .toCompletableFuture()
