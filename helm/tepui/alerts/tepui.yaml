@@ -69,6 +69,19 @@ groups:
             The operator has reported this for 15 minutes. To see why, run kubectl -n {{ $labels.pool_namespace }}
             describe storagepool {{ $labels.pool }}.
           runbook_url: "docs/monitoring.md#tepuipoolnotready"
+      - alert: TepuiPoolChangeStuck
+        expr: >-
+          time() - max by (namespace, job, pool_namespace, pool)
+          (tepui_operator_pool_change_progress_timestamp_seconds) > 3600
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A change of pool {{ $labels.pool_namespace }}/{{ $labels.pool }} is stuck
+          description: >-
+            A change of zones or volumes has made no progress for an hour. To see why, run kubectl -n
+            {{ $labels.pool_namespace }} describe storagepool {{ $labels.pool }}.
+          runbook_url: "docs/monitoring.md#tepuipoolchangestuck"
       - alert: TepuiOperatorGone
         expr: absent(tepui_operator_build_info)
         for: 15m

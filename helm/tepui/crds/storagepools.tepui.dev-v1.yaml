@@ -1937,8 +1937,9 @@ spec:
                       rule: "type(self) != int || self >= 1000000"
                   storageClassName:
                     description: "The StorageClass of the volumes. Defaults to the\
-                      \ cluster's default StorageClass. Changing it replaces the members\
-                      \ one at a time."
+                      \ cluster's default StorageClass. Naming another class replaces\
+                      \ the members one at a time. Removing the name keeps the volumes,\
+                      \ or undoes a change that is in progress."
                     maxLength: 253
                     type: "string"
                   whenLost:
@@ -2462,6 +2463,20 @@ spec:
                 description: "The pool's present zones and volumes, and the progress\
                   \ of a change to them."
                 properties:
+                  formerStorageClassName:
+                    description: "The class that the volumes had before the change\
+                      \ of the class in progress. They return to it if you remove\
+                      \ `spec.storage.storageClassName`."
+                    type: "string"
+                  groupsLeft:
+                    description: "The number of replication groups that have yet to\
+                      \ move in this phase."
+                    format: "int64"
+                    type: "integer"
+                  lastProgressTime:
+                    description: "When the change last made progress, in RFC 3339\
+                      \ format."
+                    type: "string"
                   message:
                     description: "What the change is doing or waiting for. Absent\
                       \ if there is no change."
@@ -2489,6 +2504,17 @@ spec:
                       - "name"
                       type: "object"
                     type: "array"
+                  phase:
+                    description: "The phase of the change. Absent if there is no change."
+                    enum:
+                    - "Blocked"
+                    - "Finishing"
+                    - "Moving"
+                    - "Pending"
+                    - "ReplacingVolume"
+                    - "Returning"
+                    - "Starting"
+                    type: "string"
                   replacing:
                     description: "The pod that is being replaced while a stand-in\
                       \ holds its replicas."
@@ -2844,8 +2870,9 @@ spec:
           rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || has(oldSelf.status.membership)\
             \ || self.spec.zones == oldSelf.spec.zones"
         - fieldPath: ".spec.zones"
-          message: "The nodeSelector of a zone that holds data cannot change. Give\
-            \ the zone a new name, and the pool moves its data there"
+          message: "The nodeSelector of a zone that holds data cannot change. Keep\
+            \ it as it is in status.membership.zones, even if it is {}. Or give the\
+            \ zone a new name, and the pool moves its data there"
           rule: "!has(oldSelf.status) || !has(oldSelf.status.poolID) || !has(oldSelf.status.membership)\
             \ || self.spec.zones == oldSelf.spec.zones || self.spec.zones.all(z, oldSelf.status.membership.zones.all(o,\
             \ o.name != z.name || has(o.nodeSelector) == has(z.nodeSelector) && (!has(z.nodeSelector)\

@@ -420,6 +420,26 @@ tests:
               description: The operator has reported this for 15 minutes. To see why, run kubectl -n shop describe storagepool default.
               runbook_url: docs/monitoring.md#tepuipoolnotready
 
+  - name: a change is stuck only while it makes no progress
+    interval: 1m
+    input_series:
+      - series: tepui_operator_pool_change_progress_timestamp_seconds{namespace="tepui-system", job="tepui", pod="one", pool_namespace="shop", pool="default"}
+        values: 0x90
+      - series: tepui_operator_pool_change_progress_timestamp_seconds{namespace="tepui-system", job="tepui", pod="one", pool_namespace="lab", pool="default"}
+        values: 0x40 2400x50
+    alert_rule_test:
+      - eval_time: 60m
+        alertname: TepuiPoolChangeStuck
+        exp_alerts: []
+      - eval_time: 70m
+        alertname: TepuiPoolChangeStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: tepui-system, job: tepui, pool_namespace: shop, pool: default}
+            exp_annotations:
+              summary: A change of pool shop/default is stuck
+              description: A change of zones or volumes has made no progress for an hour. To see why, run kubectl -n shop describe storagepool default.
+              runbook_url: docs/monitoring.md#tepuipoolchangestuck
+
   - name: an operator that is no longer scraped
     interval: 1m
     input_series:

@@ -1,4 +1,4 @@
-# expect: Give the zone a new name
+# expect: give the zone a new name
 apiVersion: tepui.dev/v1alpha1
 kind: StoragePool
 metadata:

@@ -223,6 +223,14 @@ reasons:
     Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     action: Set the recovery policy to `Restore` to recover the table, or to `Skip` to start empty.
     see: total-loss.md#tables-that-are-held-back
+  CreatedBeforeRecovery:
+    Table: TablesRecovered=False, Stalled=True
+    action: Set the recovery policy to `Restore` to recover the table, or to `Skip` to keep it.
+    see: total-loss.md#tables-that-were-applied-before-their-pool
+  WrittenBeforeRecovery:
+    Table: TablesRecovered=False, Stalled=True
+    action: Restore the table in place, or set its recovery policy to `Skip` to keep its items.
+    see: total-loss.md#tables-that-were-applied-before-their-pool
   PeerIncomplete:
     StoragePool: RegionsReachable=False
     action: Add the endpoint to `spec.peers`, or copy the peer's CA certificate into its Secret.
@@ -583,12 +591,24 @@ events:
     type: Normal
     object: Table
     meaning: The resource adopted a table that already existed in the pool.
+  ChangeFinished:
+    type: Normal
+    object: StoragePool
+    meaning: A change of zones or volumes has ended, or has been reverted, and all members are ready.
+  ChangeStarted:
+    type: Normal
+    object: StoragePool
+    meaning: The operator has accepted a change of zones or volumes, or the replacement of a member.
   ClaimDeleted:
     type: Warning
     object: StoragePool
     meaning: >-
       The operator deleted the PVC and pod of a member whose volume was lost. The member is rebuilt from the other
       zones.
+  ClaimDiscarded:
+    type: Normal
+    object: StoragePool
+    meaning: The operator deleted the PVC of a replaced member or a stand-in, or a PVC that never had a volume.
   DamageFound:
     type: Warning
     object: StoragePool
@@ -597,6 +617,10 @@ events:
     type: Normal
     object: StoragePool
     meaning: A member no longer has that damage.
+  PodStuck:
+    type: Warning
+    object: StoragePool
+    meaning: The pod of a member that has left the pool cannot terminate, because its node does not respond.
   Retained:
     type: Normal
     object: Table, Backup

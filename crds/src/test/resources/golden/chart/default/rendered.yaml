@@ -111,7 +111,7 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, update, patch, delete]
-  # To expand volumes, and to delete the PVC of a lost volume.
+  # To label and expand volumes, and to delete the PVC of a lost or replaced volume.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
@@ -136,10 +136,15 @@ rules:
     resources: [customresourcedefinitions]
     resourceNames: [tables.tepui.dev, backups.tepui.dev, storagepools.tepui.dev]
     verbs: [get]
-  # To check whether the node of a volume still exists, and to find the retained volumes of a deleted namespace.
+  # To check whether the node of a volume still exists, to label the members' volumes, and to find them after the deletion
+  # of their namespace.
   - apiGroups: [""]
     resources: [persistentvolumes]
-    verbs: [get, list]
+    verbs: [get, list, patch]
+  # To check that a new class can provide volumes before any is deleted.
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [get]
   # To check whether the pod and the ServiceAccount of a client's token still exist. Reviews are not stored.
   - apiGroups: [authentication.k8s.io]
     resources: [tokenreviews]

@@ -117,7 +117,7 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, update, patch, delete]
-  # To expand volumes, and to delete the PVC of a lost volume.
+  # To label and expand volumes, and to delete the PVC of a lost or replaced volume.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
@@ -179,7 +179,7 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, update, patch, delete]
-  # To expand volumes, and to delete the PVC of a lost volume.
+  # To label and expand volumes, and to delete the PVC of a lost or replaced volume.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]

@@ -33,6 +33,7 @@ import picocli.CommandLine.TypeConversionException;
             VerifyCommand.class,
             ReplaceCommand.class,
             RecoverCommand.class,
+            ReattachCommand.class,
             ReportCommand.class,
             CompletionCommand.class,
             CompleteCommand.class

@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.PoolReference;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The documented names, labels and annotations of Tepui's resources. */
 public final class Names {
@@ -39,6 +40,15 @@ public final class Names {
     public static PoolReference reference(String pool) {
         String[] parts = pool.split("/", 2);
         return parts.length == 1 ? new PoolReference(pool) : new PoolReference(parts[1], parts[0]);
+    }
+
+    /** The labels by which the operator finds the PVCs of a pool. */
+    public static Map<String, String> claimLabels(String pool) {
+        Map<String, String> labels = new TreeMap<>(memberLabels(pool));
+        labels.put("app.kubernetes.io/instance", pool);
+        labels.put("app.kubernetes.io/component", "storage");
+        labels.put("app.kubernetes.io/managed-by", "tepui-operator");
+        return labels;
     }
 
     /** Selects the pods of a pool's members. */

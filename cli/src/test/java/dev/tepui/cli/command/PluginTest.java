@@ -245,7 +245,7 @@ class PluginTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            re                         | recover replace report restore :4
+            re                         | reattach recover replace report restore :4
             restore --in               | --in-place :4
             restore -n shop o          | orders :4
             restore orders o           | :4

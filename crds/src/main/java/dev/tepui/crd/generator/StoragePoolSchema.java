@@ -175,7 +175,8 @@ final class StoragePoolSchema {
                                         + " || self.spec.zones.all(z, oldSelf.status.membership.zones.all(o,"
                                         + " o.name != z.name || has(o.nodeSelector) == has(z.nodeSelector)"
                                         + " && (!has(z.nodeSelector) || o.nodeSelector == z.nodeSelector)))",
-                                "The nodeSelector of a zone that holds data cannot change. Give the zone a new name,"
+                                "The nodeSelector of a zone that holds data cannot change. Keep it as it is in"
+                                        + " status.membership.zones, even if it is {}. Or give the zone a new name,"
                                         + " and the pool moves its data there")
                         .pointingAt("spec.zones"),
                 rule(

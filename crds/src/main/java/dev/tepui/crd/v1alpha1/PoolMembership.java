@@ -30,12 +30,72 @@ public record PoolMembership(
         Quantity size,
 
         @JsonPropertyDescription("The entries of the annotation `tepui.dev/replace-members`.")
-        List<Request> requests) {
+        List<Request> requests,
+
+        @JsonPropertyDescription("The phase of the change. Absent if there is no change.")
+        Phase phase,
+
+        @JsonPropertyDescription("The number of replication groups that have yet to move in this phase.")
+        Integer groupsLeft,
+
+        @JsonPropertyDescription("When the change last made progress, in RFC 3339 format.")
+        String lastProgressTime,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @JsonPropertyDescription("The class that the volumes had before the change of the class in progress. They"
+                + " return to it if you remove `spec.storage.storageClassName`.")
+        String formerStorageClassName) {
+
+    /** The phases of a change. The names are the API's values. */
+    public enum Phase {
+        /** Waits for an upgrade, scaling, a rolling restart or an unavailable member. */
+        Pending,
+        /** Needs a confirmation, a correction or volumes. */
+        Blocked,
+        /** Waits for the members that receive the replicas. */
+        Starting,
+        /** Moves the replicas to the new zones or to the stand-in. */
+        Moving,
+        /** Deletes a member's PVC, so that it gets a new one. */
+        ReplacingVolume,
+        /** Moves the replicas back, to the member's new volume or because the edit was reverted. */
+        Returning,
+        /** Removes what is no longer used, and waits until all members are ready. */
+        Finishing
+    }
+
+    /** Creates a membership without a phase. */
+    public PoolMembership(
+            List<PoolZone> zones,
+            List<PoolZone> nextZones,
+            String replacing,
+            String message,
+            String storageClassName,
+            Quantity size,
+            List<Request> requests) {
+        this(zones, nextZones, replacing, message, storageClassName, size, requests, null, null, null, null);
+    }
 
     public PoolMembership {
         zones = zones == null ? List.of() : List.copyOf(zones);
         nextZones = nextZones == null ? List.of() : List.copyOf(nextZones);
         requests = requests == null ? List.of() : List.copyOf(requests);
+    }
+
+    /** Returns a copy without the fields that only report the progress. */
+    public PoolMembership withoutProgress() {
+        return new PoolMembership(
+                zones,
+                nextZones,
+                replacing,
+                null,
+                storageClassName,
+                size,
+                requests,
+                null,
+                null,
+                null,
+                formerStorageClassName);
     }
 
     /** A replacement that a user has requested. */

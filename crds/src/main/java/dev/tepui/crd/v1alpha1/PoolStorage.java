@@ -17,7 +17,8 @@ public record PoolStorage(
         Quantity size,
 
         @JsonPropertyDescription("The StorageClass of the volumes. Defaults to the cluster's default StorageClass."
-                + " Changing it replaces the members one at a time.")
+                + " Naming another class replaces the members one at a time. Removing the name keeps the volumes,"
+                + " or undoes a change that is in progress.")
         String storageClassName,
 
         @Default(RETAIN)

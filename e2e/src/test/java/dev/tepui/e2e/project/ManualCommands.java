@@ -41,8 +41,17 @@ public final class ManualCommands {
 
     /** The first code block on a page in the given language, such as {@code java}. */
     public static String code(String page, String language) {
+        return firstCode(page, text(page), language);
+    }
+
+    /** The first code block of a section in the given language. */
+    public static String code(String page, String heading, String language) {
+        return firstCode(page, section(page, heading), language);
+    }
+
+    private static String firstCode(String page, String text, String language) {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$")
-                .matcher(text(page))
+                .matcher(text)
                 .results()
                 .map(found -> found.group(1))
                 .findFirst()

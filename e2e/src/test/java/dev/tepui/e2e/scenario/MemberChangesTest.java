@@ -27,6 +27,12 @@ class MemberChangesTest {
                 metadata: {name: changing, namespace: shop}
                 spec: {zones: [{name: a}], replicationGroups: 2}
                 """);
+        cluster.apply("""
+                apiVersion: storage.k8s.io/v1
+                kind: StorageClass
+                metadata: {name: fast}
+                provisioner: tepui.dev/local
+                """);
         GenericKubernetesResource pool = cluster.pool(POOL);
         cluster.awaitReady(pool);
         try (DynamoDbClient client =

@@ -59,11 +59,19 @@ final class RealDeployment {
 
     /** Creates the namespace and applies the manifests. The caller closes the returned client of the pool. */
     DynamoDbClient deploy() throws IOException {
+        return deploy(() -> {});
+    }
+
+    /** @param beforeManifests runs in the new namespace */
+    DynamoDbClient deploy(Runnable beforeManifests) throws IOException {
         volumes.add(namespace + "-" + volumes.size());
         Files.writeString(
                 manifests().resolve("objects.yaml"),
                 OBJECT_STORE.formatted(volumes.getLast(), directory.resolve("bucket")));
-        ManualCommands.of("docs/total-loss.md", "Recovery").forEach(this::run);
+        List<String> commands = ManualCommands.of("docs/total-loss.md", "Recovery");
+        run(commands.getFirst());
+        beforeManifests.run();
+        commands.stream().skip(1).forEach(this::run);
         return cluster.dynamoDb(namespace);
     }
 

@@ -1,11 +1,12 @@
 package dev.tepui.operator.apply;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.MemberChangePlan;
+import dev.tepui.operator.status.ChangeNotices;
+import dev.tepui.operator.status.Notice;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -13,28 +14,37 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.util.ArrayList;
+import java.util.List;
 import org.jboss.logging.Logger;
 
 /** Performs the step of a {@link MemberChangePlan}. The next reconciliation repeats a step that had no effect. */
 record MemberChangeApplier(NodeClient nodes, ObservedPool observed, Context<StoragePool> context) {
     private static final Logger LOG = Logger.getLogger(MemberChangeApplier.class);
 
-    void perform(MemberChangePlan.Step step) {
+    /** Returns the events to record. */
+    List<Notice> perform(MemberChangePlan.Step step) {
         KubernetesClient client = context.getClient();
+        List<Notice> notices = new ArrayList<>();
         switch (step) {
             case MemberChangePlan.Wait wait -> {}
-            case MemberChangePlan.Blocked blocked -> {}
             case MemberChangePlan.Move(var members) -> {
                 PoolAccess access = observed.access().orElseThrow();
                 PoolApplier.logResult(access, "members", nodes.putMembers(access, members));
             }
             case MemberChangePlan.Recreate(var set) -> {
                 log("recreating a StatefulSet for its volume claim template", set);
-                client.resource(set)
-                        .withPropagationPolicy(DeletionPropagation.ORPHAN)
-                        .delete();
+                PoolApplier.delete(set, DeletionPropagation.ORPHAN, client);
             }
-            case MemberChangePlan.Discard(var member, var claim) -> discard(member, claim);
+            case MemberChangePlan.Discard(var member, var claim) -> {
+                // The PVC is removed once its pod is gone.
+                if (tryDelete(claim, notices)) {
+                    client.pods()
+                            .inNamespace(claim.getMetadata().getNamespace())
+                            .withName(member.pod())
+                            .delete();
+                }
+            }
             case MemberChangePlan.Stop(var set) -> {
                 log("stopping members that have left the pool", set);
                 client.apps()
@@ -46,26 +56,23 @@ record MemberChangeApplier(NodeClient nodes, ObservedPool observed, Context<Stor
             case MemberChangePlan.Remove remove -> {
                 log("deleting an unused StatefulSet", remove.statefulSet());
                 if (context.getSecondaryResourcesAsStream(PersistentVolumeClaim.class)
-                        .filter(remove::includes)
-                        .allMatch(claim -> PoolApplier.delete(claim, client))) {
-                    PoolApplier.delete(remove.statefulSet(), client);
+                                .filter(remove::includes)
+                                .allMatch(claim -> tryDelete(claim, notices))
+                        && PoolApplier.delete(remove.statefulSet(), client)) {
+                    remove.stuckPods().forEach(sentence -> notices.add(ChangeNotices.stuckPod(sentence)));
                 }
             }
         }
+        return notices;
     }
 
-    /** The PVC is removed once its pod is gone. */
-    private void discard(Member member, PersistentVolumeClaim claim) {
-        KubernetesClient client = context.getClient();
-        if (!claim.isMarkedForDeletion()) {
-            log("deleting the PVC of a replaced member", claim);
+    private boolean tryDelete(PersistentVolumeClaim claim, List<Notice> notices) {
+        boolean isDeleted = PoolApplier.delete(claim, context.getClient());
+        if (isDeleted && !claim.isMarkedForDeletion()) {
+            log("deleted a PVC that the pool no longer needs", claim);
+            notices.add(ChangeNotices.discarded(claim));
         }
-        if (PoolApplier.delete(claim, client)) {
-            client.pods()
-                    .inNamespace(claim.getMetadata().getNamespace())
-                    .withName(member.pod())
-                    .delete();
-        }
+        return isDeleted;
     }
 
     private static void log(String action, HasMetadata object) {

@@ -11,6 +11,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import java.net.HttpURLConnection;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 
 /**
@@ -29,8 +30,10 @@ final class ObjectApplier {
     static <T extends HasMetadata> boolean apply(T desired, Context<?> context) {
         Optional<T> cached = cached(desired, context);
         if (cached.isPresent()) {
-            if (!matches(cached.get(), desired, context)) {
-                write(desired, context);
+            if (!cached.get().isMarkedForDeletion() && !matches(cached.get(), desired, context)) {
+                // The desired object may have parts of the cached one, which must not bring it back after a deletion.
+                tryWrite(
+                        desired, meta -> meta.withUid(cached.get().getMetadata().getUid()), context);
             }
             return true;
         }
@@ -76,11 +79,15 @@ final class ObjectApplier {
         return tryWrite(desired, NEVER, context);
     }
 
-    /** @return false if the object has a different resource version */
     private static <T extends HasMetadata> boolean tryWrite(T desired, String version, Context<?> context) {
+        return tryWrite(desired, meta -> meta.withResourceVersion(version), context);
+    }
+
+    /** @return false if the object does not meet the precondition */
+    private static <T extends HasMetadata> boolean tryWrite(
+            T desired, UnaryOperator<ObjectMetaBuilder> precondition, Context<?> context) {
         ObjectMeta metadata = desired.getMetadata();
-        desired.setMetadata(
-                new ObjectMetaBuilder(metadata).withResourceVersion(version).build());
+        desired.setMetadata(precondition.apply(new ObjectMetaBuilder(metadata)).build());
         try {
             write(desired, context);
             return true;

@@ -25,6 +25,7 @@ import dev.tepui.operator.plan.RequestedPass;
 import dev.tepui.operator.plan.StalledPod;
 import dev.tepui.operator.plan.VolumeSizePlan;
 import dev.tepui.operator.status.AccessOutcome;
+import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.PoolOutcome;
 import dev.tepui.operator.status.RegionOutcome;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -37,6 +38,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +84,7 @@ public final class PoolApplier {
             AccessOutcome access,
             RegionOutcome regions,
             Context<StoragePool> context) {
+        plan.marks().forEach(new VolumeMarker(context.getClient())::write);
         List<String> conflicts = new ArrayList<>(access.conflicts());
         conflicts.addAll(regions.conflicts());
         plan.newAdminSecret()
@@ -112,7 +115,8 @@ public final class PoolApplier {
         }
         plan.stalledPods().forEach(pod -> replace(pod, PoolNames.of(observed.pool()), context.getClient()));
         observed.access().ifPresent(members -> pushSettings(plan, members));
-        new MemberChangeApplier(nodes, observed, context).perform(plan.change().step());
+        List<Notice> notices = new MemberChangeApplier(nodes, observed, context)
+                .perform(plan.change().step());
         plan.recovery()
                 .plan()
                 .ifPresent(confirmed -> recover(confirmed, plan.recovery().recipients(), observed));
@@ -132,6 +136,7 @@ public final class PoolApplier {
                 rebuilt,
                 expansionRejected,
                 plan.cells().filter(cells -> tryScale(observed.pool(), cells, context.getClient())),
+                notices,
                 access,
                 regions);
     }
@@ -240,10 +245,15 @@ public final class PoolApplier {
 
     /** @return false if the object has changed since it was observed */
     static boolean delete(HasMetadata gone, KubernetesClient client) {
+        return delete(gone, DeletionPropagation.BACKGROUND, client);
+    }
+
+    static boolean delete(HasMetadata gone, DeletionPropagation dependents, KubernetesClient client) {
         try {
-            client.resource(gone)
-                    .lockResourceVersion(gone.getMetadata().getResourceVersion())
-                    .delete();
+            // The library's interfaces offer no deletion with both options, but its implementation does.
+            Resource<?> locked = (Resource<?>)
+                    client.resource(gone).lockResourceVersion(gone.getMetadata().getResourceVersion());
+            locked.withPropagationPolicy(dependents).delete();
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {

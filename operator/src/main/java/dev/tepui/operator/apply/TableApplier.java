@@ -13,6 +13,8 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.nodeclient.TableOwner;
+import dev.tepui.operator.observe.ObservedTable;
+import dev.tepui.operator.plan.PlaceholderPlan;
 import dev.tepui.operator.plan.RestorePlan;
 import dev.tepui.operator.plan.TableDeletion;
 import dev.tepui.operator.plan.TablePlan;
@@ -77,6 +79,33 @@ public final class TableApplier {
             }
             case RestorePlan.None none -> Optional.empty();
         };
+    }
+
+    /** Executes the plan, and returns what then holds for the table. The next reconciliation retries a failure. */
+    public PlaceholderPlan perform(PlaceholderPlan plan, ObservedTable observed) {
+        String name = observed.tableName();
+        switch (plan) {
+            case PlaceholderPlan.Remove(var ifWritten) -> {
+                NodeResponse<Void> response =
+                        nodes.removePlaceholder(observed.access().orElseThrow(), name);
+                LOG.infof("removing an empty table for its recovery table=%s result=%s", name, response.describe());
+                return response instanceof NodeResponse.Conflict ? perform(ifWritten, observed) : plan;
+            }
+            case PlaceholderPlan.Skip(var lostPools)
+            when tryReopen(observed) ->
+                putRecovery(observed.access().orElseThrow(), new TakeoverPlan(lostPools, List.of(name), List.of()));
+            case PlaceholderPlan.Keep keep -> tryReopen(observed);
+            default -> {}
+        }
+        return plan;
+    }
+
+    private boolean tryReopen(ObservedTable observed) {
+        NodeResponse<Void> response = nodes.reopenPlaceholder(observed.access().orElseThrow(), observed.tableName());
+        if (!(response instanceof NodeResponse.Ok)) {
+            LOG.warnf("cannot reopen a table table=%s reason=%s", observed.tableName(), response.describe());
+        }
+        return response instanceof NodeResponse.Ok;
     }
 
     /** Deletes the table in the pool and returns the pool's response. */

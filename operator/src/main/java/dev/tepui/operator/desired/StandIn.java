@@ -17,7 +17,6 @@ import java.util.Optional;
 
 /** Builds the StatefulSet of the temporary member that holds another member's replicas while that is replaced. */
 public final class StandIn {
-    private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
     private StandIn() {}
 
@@ -82,7 +81,7 @@ public final class StandIn {
                     .add(new PodAffinityTermBuilder()
                             .withTopologyKey(Labels.HOSTNAME)
                             .withNewLabelSelector()
-                            .withMatchExpressions(new LabelSelectorRequirement(POD_NAME, "In", peers))
+                            .withMatchExpressions(new LabelSelectorRequirement(Labels.POD_NAME, "In", peers))
                             .endLabelSelector()
                             .build());
         }

@@ -113,7 +113,7 @@ final class StorageNodeStatefulSet {
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
-                .withStorageClassName(pool.getSpec().getStorage().storageClassName())
+                .withStorageClassName(PoolShape.storageClass(pool))
                 .withVolumeMode("Filesystem")
                 .withNewResources()
                 .addToRequests("storage", size(pool))

@@ -3,7 +3,10 @@ package dev.tepui.operator.metrics;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.crd.v1alpha1.GlobalTable;
+import dev.tepui.crd.v1alpha1.PoolMembership;
+import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.status.Conditions;
@@ -11,10 +14,11 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,14 +36,14 @@ public final class ResourceMetrics {
     private ResourceMetrics() {}
 
     /**
-     * Registers the gauges for one kind, including {@link PoolReadinessMetrics} for pools. {@code resources} supplies
-     * the cached resources.
+     * Registers the gauges for one kind, including one series for each pool. {@code resources} supplies the cached
+     * resources.
      */
     public static void register(
             MeterRegistry registry, String kind, Supplier<? extends Stream<? extends HasMetadata>> resources) {
         // Micrometer has no callback for the start of a scrape, so the counting gauges refresh the per-pool series.
         Runnable onScrape = kind.equals(HasMetadata.getKind(StoragePool.class))
-                ? new PoolReadinessMetrics(registry, () -> readiness(resources.get()))::refresh
+                ? perPool(registry, () -> resources.get().map(StoragePool.class::cast))
                 : () -> {};
         onScrape.run();
         for (String ready : STATUSES) {
@@ -55,15 +59,31 @@ public final class ResourceMetrics {
         }
     }
 
-    /** Returns whether each pool is Ready, omitting hibernated pools. */
-    private static Map<PoolReadinessMetrics.Pool, Boolean> readiness(Stream<? extends HasMetadata> pools) {
-        return pools.filter(pool -> !HIBERNATED.equals(ready(pool)))
-                .collect(Collectors.toMap(
-                        pool -> new PoolReadinessMetrics.Pool(
-                                pool.getMetadata().getNamespace(),
-                                pool.getMetadata().getName()),
-                        pool -> TRUE.equals(ready(pool)),
-                        Boolean::logicalAnd));
+    /** Registers the gauges of pools, and returns their refresh. */
+    private static Runnable perPool(MeterRegistry registry, Supplier<Stream<StoragePool>> pools) {
+        PoolGauge ready = new PoolGauge(
+                MultiGauge.builder("tepui.operator.pool.ready")
+                        .description("1 if a StoragePool is Ready, otherwise 0. Hibernated pools have no series."
+                                + " Changes can appear one scrape late.")
+                        .register(registry),
+                pool -> HIBERNATED.equals(ready(pool))
+                        ? Optional.empty()
+                        : Optional.of(TRUE.equals(ready(pool)) ? 1L : 0L));
+        PoolGauge progress = new PoolGauge(
+                MultiGauge.builder("tepui.operator.pool.change.progress.timestamp.seconds")
+                        .description("When a pool's change of zones or volumes last made progress, in Unix time. Only"
+                                + " changes that have left the phase Pending have a series.")
+                        .register(registry),
+                pool -> Optional.ofNullable(pool.getStatus())
+                        .map(StoragePoolStatus::getMembership)
+                        .filter(change -> change.phase() != Phase.Pending)
+                        .map(PoolMembership::lastProgressTime)
+                        .map(time -> Instant.parse(time).getEpochSecond()));
+        return () -> {
+            List<StoragePool> all = pools.get().toList();
+            ready.refresh(all);
+            progress.refresh(all);
+        };
     }
 
     private static long count(Stream<? extends HasMetadata> resources, String ready) {

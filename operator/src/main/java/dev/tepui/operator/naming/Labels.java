@@ -1,5 +1,6 @@
 package dev.tepui.operator.naming;
 
+import dev.tepui.crd.volume.VolumeLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,8 +9,8 @@ import java.util.TreeMap;
 public final class Labels {
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
     public static final String OPERATOR = "tepui-operator";
-    public static final String POOL = "tepui.dev/pool";
-    public static final String ZONE = "tepui.dev/zone";
+    public static final String POOL = VolumeLabels.POOL;
+    public static final String ZONE = VolumeLabels.ZONE;
     /** On the objects of a shared pool in the namespace of a tenant. */
     public static final String POOL_NAMESPACE = "tepui.dev/pool-namespace";
     /** On the ConfigMap with which an operator claims a namespace. The chart creates it. */
@@ -24,6 +25,9 @@ public final class Labels {
     public static final String TOPOLOGY_ZONE = "topology.kubernetes.io/zone";
     /** Well-known label of cluster nodes. */
     public static final String HOSTNAME = "kubernetes.io/hostname";
+    /** Well-known label of the pods of a StatefulSet. */
+    public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
     /** Well-known label of namespaces. */
     public static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
     /** Restricts the operator's informers to its own objects, so that they do not cache the whole cluster. */

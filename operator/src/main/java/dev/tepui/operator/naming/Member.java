@@ -59,7 +59,8 @@ public record Member(String zone, int cell, String host) {
 
     /** The name of the pod that has a host name. */
     public static String podOf(String host) {
-        return host.split("\\.")[0];
+        int dot = host.indexOf('.');
+        return dot < 0 ? host : host.substring(0, dot);
     }
 
     /** The members that run, in zone-major order. Those that a change adds come last. */

@@ -36,6 +36,14 @@ public record PoolShape(PoolNames names, int cells, List<PoolZone> zones, List<P
         return Optional.ofNullable(pool.getStatus()).map(StoragePoolStatus::getMembership);
     }
 
+    /** The class for new volumes; null for the cluster's default. A reverted change returns to the former class. */
+    public static String storageClass(StoragePool pool) {
+        String named = pool.getSpec().getStorage().storageClassName();
+        return named != null
+                ? named
+                : recorded(pool).map(PoolMembership::formerStorageClassName).orElse(null);
+    }
+
     public PoolShape withCells(int count) {
         return new PoolShape(names, count, zones, nextZones, replacing);
     }
@@ -94,6 +102,15 @@ public record PoolShape(PoolNames names, int cells, List<PoolZone> zones, List<P
         return members().stream()
                 .filter(member -> member.pod().equals(replacing))
                 .findFirst();
+    }
+
+    /** The pods that one of the pool's StatefulSets has while it runs. */
+    public List<String> podsOf(String statefulSet) {
+        return statefulSet.equals(names.statefulSet(STAND_IN))
+                ? List.of(Member.podOf(standInHost()))
+                : IntStream.range(0, cells)
+                        .mapToObj(cell -> statefulSet + "-" + cell)
+                        .toList();
     }
 
     public String standInHost() {

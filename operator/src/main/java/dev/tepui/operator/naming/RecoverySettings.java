@@ -5,7 +5,9 @@ import dev.tepui.crd.v1alpha1.PoolRecovery;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
+import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,6 +33,12 @@ public final class RecoverySettings {
                         .findFirst()
                         .orElse(RecoveryPolicy.Hold))
                 .orElseGet(() -> policy(pool));
+    }
+
+    /** Whether the pool's status shows that it holds tables back, or may have to. */
+    public static boolean isRecovering(StoragePool pool) {
+        return Optional.ofNullable(pool.getStatus()).map(StoragePoolStatus::getConditions).orElse(List.of()).stream()
+                .anyMatch(condition -> ConditionType.TABLES_RECOVERED.value().equals(condition.getType()));
     }
 
     /** The IDs of the pools that are declared dead. */

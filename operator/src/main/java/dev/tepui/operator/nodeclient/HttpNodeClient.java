@@ -53,6 +53,7 @@ public final class HttpNodeClient implements NodeClient {
     private static final String TENANTS = "/v1/tenants/";
     private static final String FENCES = "/v1/fences";
     private static final String TAKEOVER = "/v1/takeover";
+    private static final String PLACEHOLDERS = "/v1/placeholders/";
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
@@ -215,6 +216,17 @@ public final class HttpNodeClient implements NodeClient {
     public NodeResponse<RecoveryState> putRecovery(PoolAccess pool, List<String> lostPools, List<String> skip) {
         Bodies.RecoveryDecision body = new Bodies.RecoveryDecision(lostPools, skip);
         return put(pool, TAKEOVER, body, response -> readResponse(response, RecoveryState.class));
+    }
+
+    @Override
+    public NodeResponse<Void> removePlaceholder(PoolAccess pool, String tableName) {
+        String path = PLACEHOLDERS + encode(tableName);
+        return change(pool, host -> request(pool, host, path).DELETE(), HttpNodeClient::ignoreBody);
+    }
+
+    @Override
+    public NodeResponse<Void> reopenPlaceholder(PoolAccess pool, String tableName) {
+        return put(pool, PLACEHOLDERS + encode(tableName), Map.of(), HttpNodeClient::ignoreBody);
     }
 
     @Override

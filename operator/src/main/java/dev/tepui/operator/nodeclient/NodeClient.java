@@ -66,6 +66,15 @@ public interface NodeClient {
     NodeResponse<RecoveryState> putRecovery(PoolAccess pool, List<String> lostPools, List<String> skip);
 
     /**
+     * Deletes a table that was created in the place of a held one. Returns Conflict if it has items, and may leave it
+     * sealed unless it returns Ok.
+     */
+    NodeResponse<Void> removePlaceholder(PoolAccess pool, String tableName);
+
+    /** Lets such a table serve again, and supersedes earlier attempts to remove it. */
+    NodeResponse<Void> reopenPlaceholder(PoolAccess pool, String tableName);
+
+    /**
      * Starts a restore in place of the table with this ID, unless it is already in progress. Returns NotFound if the
      * source is missing.
      *

@@ -1,34 +1,32 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.crd.volume.PoolRecord;
+import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.crd.volume.VolumeLabels.State;
+import dev.tepui.crd.volume.VolumeSelection;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ListOptions;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeList;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A volume that may hold the data of a pool's member.
  *
  * @param object the kind and name of its PVC, or of the PersistentVolume if that has no PVC
  * @param released whether its PVC was deleted, so that a new PVC of the same name would get another volume
+ * @param pool the newest record on the pool's volumes; empty if an earlier release has left them
  */
-public record DataVolume(String object, String zone, int cell, boolean released) {
-    private static final long PAGE_SIZE = 500;
+public record DataVolume(String object, String zone, int cell, boolean released, Optional<PoolRecord> pool) {
 
     /**
      * Finds the volumes of a pool, ordered by PVC name. It bypasses the caches, because an informer that lags would
@@ -45,38 +43,68 @@ public record DataVolume(String object, String zone, int cell, boolean released)
                         .inNamespace(pool.namespace())
                         .list()
                         .getItems(),
-                persistentVolumes(pool, client));
+                PersistentVolumes.ifPermitted(() -> PersistentVolumes.list(volume -> isIn(pool, volume), client))
+                        .orElse(List.of()));
     }
 
     /**
-     * A volume that a member would mount hides the released volumes that the member had before.
+     * A volume that a member would mount hides the released volumes that the member had before. Volumes that are
+     * superseded, or that the pool's record does not need, are omitted.
      *
      * @param volumes the PersistentVolumes whose claim reference is in the pool's namespace
      */
-    static List<DataVolume> among(
+    public static List<DataVolume> among(
             PoolNames pool, Instant created, List<PersistentVolumeClaim> claims, List<PersistentVolume> volumes) {
+        List<PersistentVolume> retained = volumes.stream()
+                .filter(volume -> isRetained(volume, created))
+                .filter(volume ->
+                        pattern(pool).matcher(VolumeSelection.claimOf(volume)).matches())
+                .filter(volume -> !isOfAnotherPool(pool, volume))
+                .toList();
+        List<PersistentVolumeClaim> filled = claims.stream()
+                .filter(claim -> !claim.isMarkedForDeletion() && !isEmpty(claim) && !isOfAnotherWorkload(pool, claim))
+                .toList();
+        Optional<PoolRecord> newest = PoolRecord.newest(Stream.<HasMetadata>concat(retained.stream(), filled.stream())
+                .filter(volume -> !VolumeLabels.hasState(volume, State.Superseded))
+                .flatMap(volume -> PoolRecord.of(volume).stream()));
         Map<String, DataVolume> found = new TreeMap<>();
-        for (PersistentVolume volume : volumes) {
-            ObjectReference claim = volume.getSpec().getClaimRef();
-            boolean released = claim.getUid() != null;
-            boolean discarded = volume.isMarkedForDeletion()
-                    || released
-                            && Instant.parse(volume.getMetadata().getCreationTimestamp())
-                                    .isAfter(created);
-            if (!discarded && "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())) {
-                of(pool, claim.getName(), volume, released)
-                        .ifPresent(next -> found.merge(claim.getName(), next, (one, other) -> released ? one : other));
-            }
+        for (PersistentVolume volume : retained) {
+            String name = VolumeSelection.claimOf(volume);
+            boolean released = isReleased(volume);
+            of(pool, name, volume, newest)
+                    .ifPresent(next -> found.merge(name, next, (one, other) -> released ? one : other));
         }
-        for (PersistentVolumeClaim claim : claims) {
+        claims.stream()
+                .filter(claim -> isOfAnotherWorkload(pool, claim))
+                .forEach(claim -> found.remove(claim.getMetadata().getName()));
+        for (PersistentVolumeClaim claim : filled) {
             String name = claim.getMetadata().getName();
-            if (isOfAnotherWorkload(pool, claim)) {
-                found.remove(name);
-            } else if (!claim.isMarkedForDeletion() && !isEmpty(claim)) {
-                of(pool, name, claim, false).ifPresent(volume -> found.put(name, volume));
-            }
+            found.compute(name, (same, volume) -> of(pool, name, claim, newest).orElse(null));
         }
         return List.copyOf(found.values());
+    }
+
+    private static boolean isIn(PoolNames pool, PersistentVolume volume) {
+        ObjectReference claim = volume.getSpec().getClaimRef();
+        return claim != null && pool.namespace().equals(claim.getNamespace());
+    }
+
+    private static boolean isReleased(HasMetadata object) {
+        return object instanceof PersistentVolume volume
+                && volume.getSpec().getClaimRef().getUid() != null;
+    }
+
+    private static boolean isRetained(PersistentVolume volume, Instant created) {
+        boolean discarded = volume.isMarkedForDeletion()
+                || isReleased(volume)
+                        && Instant.parse(volume.getMetadata().getCreationTimestamp())
+                                .isAfter(created);
+        return !discarded && "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy());
+    }
+
+    private static boolean isOfAnotherPool(PoolNames pool, PersistentVolume volume) {
+        String label = VolumeLabels.get(volume, VolumeLabels.POOL);
+        return label != null && !label.equals(pool.name());
     }
 
     /** Whether a PVC has never had a volume, and has no data source. */
@@ -96,34 +124,24 @@ public record DataVolume(String object, String zone, int cell, boolean released)
         return labels != null && !labels.isEmpty() && !pool.name().equals(labels.get(Labels.POOL));
     }
 
-    /** Empty unless the PVC's name is a {@link PoolNames#dataClaim} of the pool. */
-    private static Optional<DataVolume> of(PoolNames pool, String claim, HasMetadata object, boolean released) {
-        String prefix = Pattern.quote(PoolNames.DATA_VOLUME + "-" + pool.name());
+    /** Empty unless the PVC's name is a {@link PoolNames#dataClaim} of the pool, and the pool needs the volume. */
+    private static Optional<DataVolume> of(
+            PoolNames pool, String claim, HasMetadata object, Optional<PoolRecord> newest) {
+        String poolId = VolumeLabels.get(object, VolumeLabels.POOL_ID);
+        boolean isNeeded = !VolumeLabels.hasState(object, State.Superseded)
+                && newest.stream()
+                        .allMatch(known -> (poolId == null ? !isReleased(object) : poolId.equals(known.poolID()))
+                                && known.pods(pool.name()).stream()
+                                        .map(VolumeLabels::claimOf)
+                                        .anyMatch(claim::equals));
         String description = object.getKind() + " " + object.getMetadata().getName();
-        return Optional.of(Pattern.compile(prefix + "-(.+)-([0-9]{1,4})").matcher(claim))
-                .filter(Matcher::matches)
-                .map(name -> new DataVolume(description, name.group(1), Integer.parseInt(name.group(2)), released));
+        return Optional.of(pattern(pool).matcher(claim))
+                .filter(name -> isNeeded && name.matches())
+                .map(name -> new DataVolume(
+                        description, name.group(1), Integer.parseInt(name.group(2)), isReleased(object), newest));
     }
 
-    /** Lists in pages, because a cluster may have many. An operator without cluster-wide permissions finds none. */
-    private static List<PersistentVolume> persistentVolumes(PoolNames pool, KubernetesClient client) {
-        List<PersistentVolume> found = new ArrayList<>();
-        ListOptions options = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();
-        try {
-            do {
-                PersistentVolumeList page = client.persistentVolumes().list(options);
-                page.getItems().stream()
-                        .filter(volume -> volume.getSpec().getClaimRef() != null
-                                && pool.namespace()
-                                        .equals(volume.getSpec().getClaimRef().getNamespace()))
-                        .forEach(found::add);
-                options.setContinue(page.getMetadata().getContinue());
-            } while (options.getContinue() != null && !options.getContinue().isEmpty());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-        }
-        return found;
+    private static Pattern pattern(PoolNames pool) {
+        return Pattern.compile(Pattern.quote(PoolNames.DATA_VOLUME + "-" + pool.name()) + "-(.+)-([0-9]{1,4})");
     }
 }

@@ -5,12 +5,9 @@ import dev.tepui.operator.naming.Member;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -70,15 +67,10 @@ final class LostVolumes {
 
     /** Volumes and nodes are cluster-scoped. An operator without permission to read them assumes that they exist. */
     private static Optional<List<String>> deletedNodes(String volume, KubernetesClient client) {
-        try {
-            PersistentVolume found = client.persistentVolumes().withName(volume).get();
-            return Optional.ofNullable(found).flatMap(there -> LocalVolume.deletedNodes(there, nodes(client)));
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return PersistentVolumes.ifPermitted(() -> Optional.ofNullable(
+                        client.persistentVolumes().withName(volume).get())
+                .flatMap(there -> LocalVolume.deletedNodes(there, nodes(client)))
+                .orElse(null));
     }
 
     /** Never lists all nodes, which in a large cluster would transfer megabytes every few seconds. */

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param crashing whether its process has crashed, as it does on a poison entry, and has not been ready since
  * @param trouble a sentence that explains why it does not serve; empty if it may just be starting
  * @param node the name of its node; null until it is scheduled
+ * @param deadline the end of its grace period; null unless it is being deleted
  */
 public record MemberPod(
         String revision,
@@ -30,7 +32,8 @@ public record MemberPod(
         boolean broken,
         boolean crashing,
         Optional<String> trouble,
-        String node) {
+        String node,
+        Instant deadline) {
     private static final String REVISION = "controller-revision-hash";
     /** The waiting reasons of a container that is starting normally. */
     private static final Set<String> STARTING_REASONS = Set.of("ContainerCreating", "PodInitializing");
@@ -42,6 +45,11 @@ public record MemberPod(
 
     /** The exit codes of a member that cannot use its data directory, its ports or its configuration. */
     private static final Set<Integer> STARTUP_EXIT_CODES = Set.of(65, 69, 73, 75, 78);
+
+    /** Whether it is still terminating after its grace period, which means that its node does not respond. */
+    public boolean isStuck(Instant now) {
+        return deadline != null && now.isAfter(deadline);
+    }
 
     public static MemberPod of(Pod pod) {
         List<ContainerStatus> containers =
@@ -56,7 +64,10 @@ public record MemberPod(
                 containers.stream().anyMatch(MemberPod::isBroken),
                 containers.stream().anyMatch(MemberPod::isCrashing),
                 PodDiagnosis.of(pod).map(what -> sentence(pod.getMetadata().getName() + " " + what)),
-                pod.getSpec() == null ? null : pod.getSpec().getNodeName());
+                pod.getSpec() == null ? null : pod.getSpec().getNodeName(),
+                Optional.ofNullable(pod.getMetadata().getDeletionTimestamp())
+                        .map(Instant::parse)
+                        .orElse(null));
     }
 
     /** Messages from Kubernetes may already end with a full stop. */

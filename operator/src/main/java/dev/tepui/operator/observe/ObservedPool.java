@@ -1,9 +1,12 @@
 package dev.tepui.operator.observe;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.operator.naming.InitialGroupCount;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -30,6 +33,7 @@ import java.util.stream.Stream;
  * @param lostVolumes the lost volumes of members that did not respond, in host order
  * @param pods the pods, by name, of unready or damaged members and of zones that may run a reverted template or share
  *     nodes
+ * @param volumes the other volumes
  * @param loads the pool's recent load samples, oldest first; empty without autoscaling
  */
 public record ObservedPool(
@@ -41,6 +45,7 @@ public record ObservedPool(
         Map<String, NodeResponse<NodeStatus>> members,
         List<LostVolume> lostVolumes,
         Map<String, MemberPod> pods,
+        PoolVolumes volumes,
         List<PoolLoad> loads) {
     /** Creates the state of a pool without autoscaling. */
     public ObservedPool(
@@ -52,7 +57,17 @@ public record ObservedPool(
             Map<String, NodeResponse<NodeStatus>> members,
             List<LostVolume> lostVolumes,
             Map<String, MemberPod> pods) {
-        this(pool, statefulSets, claims, disruptionBudgetExists, access, members, lostVolumes, pods, List.of());
+        this(
+                pool,
+                statefulSets,
+                claims,
+                disruptionBudgetExists,
+                access,
+                members,
+                lostVolumes,
+                pods,
+                PoolVolumes.NONE,
+                List.of());
     }
 
     /** Sentences that explain why members are not running or are about to stop, according to Kubernetes. */
@@ -66,6 +81,13 @@ public record ObservedPool(
                 .toList();
     }
 
+    /** The membership in the status, or else the one that the volumes have kept of a lost status. */
+    public Optional<PoolMembership> lastMembership() {
+        return PoolShape.recorded(pool)
+                .or(() -> PoolRecord.newest(claims.values().stream().flatMap(claim -> PoolRecord.of(claim).stream()))
+                        .map(PoolRecord::membership));
+    }
+
     /** Returns a copy with the given load samples. */
     ObservedPool with(List<PoolLoad> lately) {
         return new ObservedPool(
@@ -77,6 +99,7 @@ public record ObservedPool(
                 members,
                 lostVolumes,
                 pods,
+                volumes,
                 List.copyOf(lately));
     }
 

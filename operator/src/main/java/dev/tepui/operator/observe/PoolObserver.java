@@ -5,6 +5,7 @@ import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
@@ -34,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -80,7 +82,8 @@ public final class PoolObserver {
         Map<String, StatefulSet> statefulSets = context.getSecondaryResourcesAsStream(StatefulSet.class)
                 .collect(Collectors.toMap(found -> found.getMetadata().getName(), found -> found));
         // Read before the members are polled, so that their disk reports are not older than the PVC state.
-        Map<String, PersistentVolumeClaim> claims = claims(pool, context);
+        Map<String, PersistentVolumeClaim> claims = claims(context);
+        PoolVolumes volumes = new PoolVolumes(takeFormer(pool, claims), supply(pool, context.getClient()));
         boolean budget =
                 !context.getSecondaryResources(PodDisruptionBudget.class).isEmpty();
         Optional<PoolAccess> access = tokens.access(pool);
@@ -92,7 +95,9 @@ public final class PoolObserver {
         List<LostVolume> lost = LostVolumes.find(pool, silent(pods, members), claims, context.getClient());
         Map<String, MemberPod> known = new LinkedHashMap<>();
         pods.values().forEach(pod -> known.put(pod.getMetadata().getName(), MemberPod.of(pod)));
-        ObservedPool observed = new ObservedPool(pool, statefulSets, claims, budget, access, members, lost, known);
+        known.putAll(formerPods(pool, statefulSets, context.getClient()));
+        ObservedPool observed =
+                new ObservedPool(pool, statefulSets, claims, budget, access, members, lost, known, volumes, List.of());
         return pool.getSpec().getAutoscaling() == null ? observed : observed.with(loads.of(observed));
     }
 
@@ -124,6 +129,34 @@ public final class PoolObserver {
         return pods;
     }
 
+    /** The remaining pods of the StatefulSets that have been stopped because their members have left the pool. */
+    private static Map<String, MemberPod> formerPods(
+            StoragePool pool, Map<String, StatefulSet> statefulSets, KubernetesClient client) {
+        Map<String, MemberPod> pods = new TreeMap<>();
+        PoolShape shape = PoolShape.of(pool);
+        for (StatefulSet set : statefulSets.values()) {
+            if (set.getSpec().getReplicas() == 0 && !Member.areHibernated(pool)) {
+                shape.podsOf(set.getMetadata().getName())
+                        .forEach(name -> Optional.ofNullable(client.pods()
+                                        .inNamespace(shape.names().namespace())
+                                        .withName(name)
+                                        .get())
+                                .ifPresent(pod -> pods.put(name, MemberPod.of(pod))));
+            }
+        }
+        return pods;
+    }
+
+    /** Reads the Kubernetes API only during a change of the class. */
+    private static VolumeSupply supply(StoragePool pool, KubernetesClient client) {
+        String wanted = PoolShape.storageClass(pool);
+        return PoolShape.recorded(pool)
+                .filter(state -> wanted != null && !wanted.equals(state.storageClassName()))
+                .map(state -> PersistentVolumes.supply(
+                        wanted, pool.getSpec().getStorage().size(), client))
+                .orElse(VolumeSupply.UNKNOWN);
+    }
+
     /** Whether a pod has a different template from its StatefulSet's only revision, or is terminating. */
     private static boolean mayRunRevertedTemplate(StatefulSet zone) {
         StatefulSetStatus status = zone == null ? null : zone.getStatus();
@@ -147,12 +180,17 @@ public final class PoolObserver {
                 .collect(Collectors.toMap(entry -> entry.getKey().host(), Map.Entry::getValue));
     }
 
-    private static Map<String, PersistentVolumeClaim> claims(StoragePool pool, Context<StoragePool> context) {
-        Set<String> wanted = Member.of(pool).stream().map(Member::claim).collect(Collectors.toSet());
+    private static Map<String, PersistentVolumeClaim> claims(Context<StoragePool> context) {
         return context.getSecondaryResourcesAsStream(PersistentVolumeClaim.class)
-                .filter(claim -> wanted.contains(claim.getMetadata().getName()))
                 .collect(Collectors.toMap(
                         claim -> claim.getMetadata().getName(), claim -> claim, (one, other) -> one, TreeMap::new));
+    }
+
+    /** Removes and returns the PVCs that no running member has. */
+    private static List<PersistentVolumeClaim> takeFormer(StoragePool pool, Map<String, PersistentVolumeClaim> claims) {
+        Set<String> former = new TreeSet<>(claims.keySet());
+        Member.of(pool).forEach(member -> former.remove(member.claim()));
+        return former.stream().map(claims::remove).toList();
     }
 
     /**
@@ -165,8 +203,7 @@ public final class PoolObserver {
         PoolNames names = PoolNames.of(pool);
         List<StatefulSet> sets =
                 context.getSecondaryResourcesAsStream(StatefulSet.class).toList();
-        Map<String, PersistentVolumeClaim> claims = context.getSecondaryResourcesAsStream(PersistentVolumeClaim.class)
-                .collect(Collectors.toMap(claim -> claim.getMetadata().getName(), claim -> claim));
+        Map<String, PersistentVolumeClaim> claims = claims(context);
         Map<String, NodeResponse<NodeStatus>> members = new TreeMap<>();
         if (!sets.stream().allMatch(suits)) {
             Map<String, String> hosts = new TreeMap<>();
@@ -185,17 +222,20 @@ public final class PoolObserver {
         return new ObservedBootstrap(pool, sets, claims, members);
     }
 
-    /** The existing volumes of a pool whose first members are about to start in a zone; otherwise none. */
+    /** The existing volumes of a pool that has lost its status, or whose first members are about to start in a zone. */
     public List<DataVolume> observeEarlierVolumes(StoragePool pool, Context<StoragePool> context) {
-        if (Member.areBootstrapped(pool)) {
-            return List.of();
-        }
+
         // The StatefulSets of an earlier pool remain until the garbage collector deletes them.
         Set<String> started = context.getSecondaryResourcesAsStream(StatefulSet.class)
                 .filter(set -> set.hasOwnerReferenceFor(pool))
                 .map(set -> set.getMetadata().getLabels().get(Labels.ZONE))
                 .collect(Collectors.toSet());
-        return pool.getSpec().getZones().stream().map(PoolZone::name).allMatch(started::contains)
+        boolean hasRecord = claims(context).values().stream()
+                .anyMatch(claim -> PoolRecord.of(claim).isPresent());
+        return !hasRecord
+                        && pool.getSpec().getZones().stream()
+                                .map(PoolZone::name)
+                                .allMatch(started::contains)
                 ? List.of()
                 : DataVolume.find(
                         PoolNames.of(pool),

@@ -8,6 +8,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -117,6 +118,15 @@ public final class TableObserver {
                 .map(missing -> observed.pool().orElseThrow().getSpec().getObjectStore() == null
                         ? new NodeResponse.NotFound<>()
                         : nodes.recovery(observed.access().orElseThrow(), Optional.of(observed.tableName())));
+    }
+
+    /** Whether the pool holds back a table that exists. Empty unless its status shows that it holds any. */
+    public Optional<NodeResponse<RecoveryState>> placeholder(ObservedTable observed) {
+        return observed.inPool()
+                .filter(NodeResponse.Ok.class::isInstance)
+                .flatMap(exists -> observed.pool())
+                .filter(RecoverySettings::isRecovering)
+                .map(pool -> nodes.recovery(observed.access().orElseThrow(), Optional.of(observed.tableName())));
     }
 
     /** Reads from the API server instead of a cache, because a table is restored only once. */

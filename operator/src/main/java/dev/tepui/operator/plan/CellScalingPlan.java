@@ -3,10 +3,17 @@ package dev.tepui.operator.plan;
 import dev.tepui.admin.NodeStatus.Place;
 import dev.tepui.admin.NodeStatus.Placement;
 import dev.tepui.admin.PoolMembers;
+import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +37,8 @@ import java.util.stream.IntStream;
  *
  * <p>Each step is derived from the nodes' reports, so a new operator resumes where another stopped, and a spec change
  * during scaling only changes the target. Nothing happens until the nodes have stored a placement. Until then they use
- * the member list from their startup, which must not change. Scaling also waits for a {@link MemberChangePlan}.
+ * the member list from their startup, which must not change. Scaling also waits for a {@link MemberChangePlan}. Adding
+ * cells even yields to one that has yet to start, because it may wait for the members that the change replaces.
  *
  * @param cells the number of cells whose members should run
  * @param memberUpdate the member list to send to the pool; empty if it is up to date
@@ -60,17 +68,31 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
         if (placement.change() != null || PoolShape.of(pool).isChanging()) {
             return new CellScalingPlan(members, Optional.empty(), 0, hosts);
         }
-        int left = groupsLeft(placement, Math.min(wanted, members));
-        return new CellScalingPlan(Math.max(wanted, members), membersUpdate(observed, placement, members), left, hosts);
+        int goal = isChangeRequested(pool) ? Math.min(wanted, members) : wanted;
+        int left = groupsLeft(placement, Math.min(goal, members));
+        return new CellScalingPlan(
+                Math.max(goal, members), membersUpdate(observed, placement, members, goal), left, hosts);
+    }
+
+    private static boolean isChangeRequested(StoragePool pool) {
+        return PoolShape.recorded(pool)
+                .filter(state -> state.phase() != Phase.Blocked)
+                .filter(state -> !PoolShape.namesOf(state.zones())
+                                .equals(PoolShape.namesOf(pool.getSpec().getZones()))
+                        || state.requests().stream()
+                                .anyMatch(request -> request.claimUID() != null && !request.finished()))
+                .isPresent();
     }
 
     /** Whether the pool matches the spec, according to its reports. */
     public boolean isDone(StoragePool pool) {
+        return cells == pool.getSpec().getCells() && isAtRest(pool);
+    }
+
+    /** Whether the pool has exactly the members that should run, and no group moves between them. */
+    boolean isAtRest(StoragePool pool) {
         int members = cells * PoolShape.of(pool).zones().size();
-        return groupsLeft == 0
-                && memberUpdate.isEmpty()
-                && cells == pool.getSpec().getCells()
-                && (known.isEmpty() || known.size() == members);
+        return groupsLeft == 0 && memberUpdate.isEmpty() && (known.isEmpty() || known.size() == members);
     }
 
     /** Whether the pool reports its placement, and no group is moving or about to move. */
@@ -78,13 +100,11 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
         return !known.isEmpty() && groupsLeft == 0 && memberUpdate.isEmpty();
     }
 
-    private static Optional<PoolMembers> membersUpdate(ObservedPool observed, Placement placement, int members) {
+    private static Optional<PoolMembers> membersUpdate(
+            ObservedPool observed, Placement placement, int members, int wanted) {
         StoragePool pool = observed.pool();
-        int wanted = pool.getSpec().getCells();
         if (wanted > members) {
-            List<String> hosts =
-                    Member.of(pool, wanted).stream().map(Member::host).toList();
-            return observed.respondingHosts().containsAll(hosts)
+            return Member.of(pool, wanted).stream().allMatch(member -> staysUp(member, observed))
                     ? Optional.of(members(pool, wanted, wanted))
                     : Optional.empty();
         }
@@ -98,6 +118,21 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
         PoolMembers goal = members(pool, empty ? wanted : members, wanted);
         boolean known = goal.cells() == placement.cells() && goal.members().equals(placement.members());
         return known ? Optional.empty() : Optional.of(goal);
+    }
+
+    /** A member of a cell that has just been removed still responds, but may be about to lose its volume. */
+    private static boolean staysUp(Member member, ObservedPool observed) {
+        StatefulSet set =
+                observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
+        MemberPod pod = observed.pods().get(member.pod());
+        PersistentVolumeClaim claim = observed.claims().get(member.claim());
+        Long seen =
+                set == null || set.getStatus() == null ? null : set.getStatus().getObservedGeneration();
+        return observed.respondingHosts().contains(member.host())
+                && (set == null || set.getSpec().getReplicas() > member.cell())
+                && (seen == null || seen >= set.getMetadata().getGeneration())
+                && (pod == null || !pod.leaves())
+                && (claim == null || !claim.isMarkedForDeletion() && !VolumeLabels.hasState(claim, State.Superseded));
     }
 
     private static PoolMembers members(StoragePool pool, int cells, int used) {

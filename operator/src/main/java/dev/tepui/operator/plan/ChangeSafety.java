@@ -28,15 +28,17 @@ record ChangeSafety(ObservedPool observed) {
         MemberPod pod = observed.pods().get(member.pod());
         return observed.isReady(member.host())
                 && !observed.damagedMembers().contains(member.pod())
-                && (pod == null || pod.ready() && !pod.leaves())
+                && (pod == null || pod.ready())
                 && hasStarted(member);
     }
 
     /** The PVC was read before the poll, so the response is from a pod that uses it. */
     boolean hasStarted(Member member) {
+        MemberPod pod = observed.pods().get(member.pod());
         PersistentVolumeClaim claim = observed.claims().get(member.claim());
         return claim != null
                 && !claim.isMarkedForDeletion()
+                && (pod == null || !pod.leaves())
                 && observed.respondingHosts().contains(member.host());
     }
 
@@ -81,7 +83,31 @@ record ChangeSafety(ObservedPool observed) {
         PoolShape shape = PoolShape.of(observed.pool());
         String standIn = shape.standInHost();
         boolean discards = change.step() instanceof MemberChangePlan.Discard;
-        return !discards && (shape.replacing() == null || observed.isUnplaced(standIn) || observed.isReady(standIn));
+        return !discards
+                && !awaitsMoreCopies(shape)
+                && (shape.replacing() == null || observed.isUnplaced(standIn) || observed.isReady(standIn));
+    }
+
+    /**
+     * Any restart interrupts a group with one or two replicas. It therefore follows the change, unless that may be
+     * waiting for it.
+     */
+    private boolean awaitsMoreCopies(PoolShape shape) {
+        boolean hasOneZone = shape.zones().size() == 1;
+        boolean moves = observed.placement().map(NodeStatus.Placement::change).isPresent();
+        return Member.supportChanges(observed.pool())
+                && shape.members().stream().allMatch(this::isHealthy)
+                && (hasOneZone && observed.pool().getSpec().getZones().size() > 1
+                        || moves && (hasOneZone || shape.nextZones().size() == 1));
+    }
+
+    /** The members that hold nothing and do not run, such as a pending stand-in. The pool does not count on them. */
+    List<Member> absentMembers() {
+        return Member.of(observed.pool()).stream()
+                .filter(member -> observed.isUnplaced(member.host())
+                        && !observed.respondingHosts().contains(member.host())
+                        && currentPlacement().isPresent())
+                .toList();
     }
 
     /** A stand-in with replicas takes no part in rollouts, unless it cannot run or the template may repair it. */

@@ -2,12 +2,14 @@ package dev.tepui.operator.plan;
 
 import dev.tepui.admin.PoolMembers;
 import dev.tepui.crd.v1alpha1.PoolMembership;
+import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.DataVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,9 +26,6 @@ public record MemberChangePlan(PoolMembership status, Step step) {
     /** Nothing. */
     public record Wait() implements Step {}
 
-    /** Nothing, until the user has followed the message. */
-    public record Blocked() implements Step {}
-
     /** Makes the pool move its groups to other members. */
     public record Move(PoolMembers members) implements Step {}
 
@@ -39,8 +38,12 @@ public record MemberChangePlan(PoolMembership status, Step step) {
     /** Stops the pods of a StatefulSet whose members have left the pool. */
     public record Stop(StatefulSet statefulSet) implements Step {}
 
-    /** Deletes a stopped StatefulSet. */
-    public record Remove(StatefulSet statefulSet) implements Step {
+    /**
+     * Deletes a stopped StatefulSet.
+     *
+     * @param stuckPods sentences about its pods that remain, because their node does not respond
+     */
+    public record Remove(StatefulSet statefulSet, List<String> stuckPods) implements Step {
         /** Whether a PVC goes with it. The used volumes of a zone follow {@code spec.storage.whenScaled}. */
         public boolean includes(PersistentVolumeClaim claim) {
             String zone = statefulSet.getMetadata().getLabels().get(Labels.ZONE);
@@ -55,6 +58,6 @@ public record MemberChangePlan(PoolMembership status, Step step) {
     }
 
     public boolean isInProgress() {
-        return message().isPresent() && !(step instanceof Blocked);
+        return message().isPresent() && status.phase() != Phase.Blocked;
     }
 }

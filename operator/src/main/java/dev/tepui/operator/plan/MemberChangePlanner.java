@@ -3,80 +3,109 @@ package dev.tepui.operator.plan;
 import dev.tepui.admin.NodeStatus.Placement;
 import dev.tepui.admin.PoolMembers;
 import dev.tepui.crd.v1alpha1.PoolMembership;
+import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.MemberChangePlan.Blocked;
-import dev.tepui.operator.plan.MemberChangePlan.Discard;
 import dev.tepui.operator.plan.MemberChangePlan.Move;
-import dev.tepui.operator.plan.MemberChangePlan.Recreate;
-import dev.tepui.operator.plan.MemberChangePlan.Remove;
-import dev.tepui.operator.plan.MemberChangePlan.Step;
-import dev.tepui.operator.plan.MemberChangePlan.Stop;
 import dev.tepui.operator.plan.MemberChangePlan.Wait;
+import dev.tepui.operator.plan.StatefulSetChanges.Next;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides the next step of a change of members. The status names two member lists, and the spec decides in every
- * reconciliation which of them the pool should have. A reverted edit and a new operator therefore need no steps of
- * their own. Pure.
+ * Decides the phase and the next step of a change of members; docs/decisions/membership.md draws the phases. The status
+ * names two member lists, and the spec decides in every reconciliation which of them the pool should have. A reverted
+ * edit and a new operator therefore need no steps of their own. Pure.
  */
 final class MemberChangePlanner {
-    private static final String AWAITING_LEADERS = "Waiting for the leaders of all groups to confirm their members.";
+    static final String AWAITING_LEADERS = "Waiting for the leaders of all groups to confirm their members.";
 
     private final ObservedPool observed;
     private final StoragePool pool;
     private final PoolShape shape;
     private final CellScalingPlan scaling;
-    private final Quantity volumeSize;
     private final VolumeGoal volumes;
     private final ReplacementRequests requests;
     private final ChangeSafety safety;
+    private final ChangeObstacles obstacles;
+    private final StatefulSetChanges sets;
 
-    MemberChangePlanner(ObservedPool observed, CellScalingPlan scaling, Quantity volumeSize) {
+    MemberChangePlanner(ObservedPool observed, CellScalingPlan scaling, Quantity volumeSize, Instant now) {
         this.observed = observed;
         this.scaling = scaling;
-        this.volumeSize = volumeSize;
         pool = observed.pool();
         shape = PoolShape.of(pool);
         volumes = new VolumeGoal(observed);
         requests = ReplacementRequests.of(observed);
         safety = new ChangeSafety(observed);
+        obstacles = new ChangeObstacles(observed, requests, now);
+        sets = new StatefulSetChanges(observed, obstacles, volumeSize);
     }
 
     MemberChangePlan decide(BootstrapPlan formation) {
+        boolean isFormed = formation instanceof BootstrapPlan.Formed;
         if (!Member.areBootstrapped(pool)) {
-            return formation instanceof BootstrapPlan.Formed ? waiting(null) : MemberChangePlan.NONE;
+            // Only the next reconciliation checks the members against the spec.
+            return isFormed
+                    ? plan(isPending() ? await(Phase.Pending, AWAITING_LEADERS) : done())
+                    : MemberChangePlan.NONE;
         }
-        Optional<Placement> placement =
-                safety.currentPlacement().filter(any -> formation instanceof BootstrapPlan.Formed);
-        if (placement.isEmpty()) {
-            boolean isPending = shape.isChanging()
-                    || !hasZonesOfSpec(shape.zones())
-                    || !outdatedMembers().isEmpty();
-            return waiting(isPending && !Member.areHibernated(pool) ? AWAITING_LEADERS : null);
+        if (Member.areHibernated(pool)) {
+            return plan(done());
         }
-        if (shape.isChanging()) {
-            return proceed(placement.get());
-        }
-        return unrecordedChange(placement.get())
-                .map(this::start)
-                .or(this::cleanUp)
-                .orElseGet(this::begin);
+        return plan(replaceEmptyClaim()
+                .or(() -> safety.currentPlacement().filter(any -> isFormed).map(this::decide))
+                .orElseGet(this::awaitLeaders));
+    }
+
+    private ChangeDecision decide(Placement placement) {
+        return shape.isChanging()
+                ? proceed(placement)
+                : unrecordedChange(placement)
+                        .map(MemberChangePlanner::start)
+                        .or(() -> sets.removeSurplus().map(next -> act(Phase.Finishing, next)))
+                        .orElseGet(this::begin);
+    }
+
+    private boolean isPending() {
+        return shape.isChanging()
+                || !hasZonesOfSpec(shape.zones())
+                || !outdatedMembers().isEmpty()
+                || outdatedSet().isPresent();
+    }
+
+    private ChangeDecision awaitLeaders() {
+        Optional<PoolMembership> before = PoolShape.recorded(pool).filter(state -> state.phase() != null);
+        return before.map(state ->
+                        new ChangeDecision(shape, state.phase(), new Wait(), AWAITING_LEADERS, state.groupsLeft()))
+                .orElseGet(() -> isPending() ? await(Phase.Pending, AWAITING_LEADERS) : done());
+    }
+
+    /** A PVC that never had a volume holds nothing, and may wait for a class that the user has given up. */
+    private Optional<ChangeDecision> replaceEmptyClaim() {
+        return Member.of(pool).stream()
+                .filter(member -> !member.host().equals(shape.standInHost()))
+                .filter(member -> claim(member)
+                        .filter(claim -> DataVolume.isEmpty(claim) && volumes.isOutdated(claim))
+                        .isPresent())
+                .findFirst()
+                .filter(any -> observed.volumes().supply().available() > 0)
+                .map(member -> act(Phase.ReplacingVolume, sets.discard(member)));
     }
 
     /** The status may have been lost, or a request may have taken effect after its timeout. */
@@ -101,23 +130,8 @@ final class MemberChangePlanner {
         return Optional.empty();
     }
 
-    private Optional<MemberChangePlan> cleanUp() {
-        SortedMap<String, StatefulSet> surplus = new TreeMap<>(observed.statefulSets());
-        shape.zones().forEach(zone -> surplus.remove(shape.names().statefulSet(zone.name())));
-        return surplus.values().stream().findFirst().map(set -> {
-            if (!safety.areOnlyVoters(shape.members())) {
-                return waiting(AWAITING_LEADERS);
-            }
-            boolean hasPods = set.getStatus() != null
-                    && Objects.requireNonNullElse(set.getStatus().getReplicas(), 0) > 0;
-            Step step = set.getSpec().getReplicas() > 0 ? new Stop(set) : hasPods ? new Wait() : new Remove(set);
-            return plan(
-                    shape, step, "Removing the StatefulSet " + set.getMetadata().getName() + ".");
-        });
-    }
-
-    private MemberChangePlan begin() {
-        if (!hasZonesOfSpec(shape.zones()) && missingConfirmation().isEmpty() && !needsReplacementFirst()) {
+    private ChangeDecision begin() {
+        if (!hasZonesOfSpec(shape.zones()) && obstacles.missingConfirmation().isEmpty() && !needsReplacementFirst()) {
             return tryStart(shape.changingTo(pool.getSpec().getZones()));
         }
         Optional<Member> next = outdatedMembers().stream()
@@ -125,15 +139,53 @@ final class MemberChangePlanner {
         if (next.isPresent()) {
             return beginReplacement(next.get());
         }
-        return missingConfirmation()
+        return obstacles
+                .missingConfirmation()
                 .or(requests::obstacle)
                 .or(volumes::obstacle)
-                .map(obstacle -> plan(shape, new Blocked(), obstacle))
-                .or(() -> observed.statefulSets().values().stream()
-                        .filter(set -> hasOtherClass(set) && !safety.hasPendingRestarts())
-                        .findFirst()
-                        .map(this::recreate))
-                .orElseGet(() -> waiting(null));
+                .map(obstacle -> await(Phase.Blocked, obstacle))
+                .or(() -> outdatedSet().map(this::updateTemplate))
+                .or(this::awaitEnd)
+                .orElseGet(this::done);
+    }
+
+    private Optional<StatefulSet> outdatedSet() {
+        return shape.zones().stream()
+                .flatMap(zone -> statefulSet(zone.name()).stream())
+                .filter(set -> !volumes.hasClass(set))
+                .findFirst();
+    }
+
+    /** Nothing depends on it yet, so it waits until the pool could lose the StatefulSet's pods. */
+    private ChangeDecision updateTemplate(StatefulSet set) {
+        if (safety.hasPendingRestarts()) {
+            return await(
+                    Phase.Pending,
+                    "The volume claim templates are updated after the rolling restart." + obstacles.troubles());
+        }
+        return obstacles
+                .unhealthy(shape.members().stream())
+                .map(obstacle -> await(Phase.Finishing, obstacle))
+                .orElseGet(() -> act(Phase.Finishing, sets.recreate(set)));
+    }
+
+    /** A change has ended only when its last member is ready, even if it has had to wait since. */
+    private Optional<ChangeDecision> awaitEnd() {
+        Phase before = PoolShape.recorded(pool).map(PoolMembership::phase).orElse(null);
+        boolean wasWaiting = before == Phase.Pending || before == Phase.Blocked;
+        Stream<Member> affected = shape.members().stream()
+                .filter(member -> !wasWaiting
+                        || claim(member)
+                                .filter(claim -> VolumeLabels.hasState(claim, State.InUse))
+                                .isEmpty());
+        return obstacles
+                .unhealthy(affected)
+                .or(() -> shape.zones().stream()
+                        .filter(zone -> statefulSet(zone.name()).isEmpty())
+                        .map(zone -> "Waiting for the StatefulSet of the zone " + zone.name() + ".")
+                        .findFirst())
+                .filter(any -> before != null)
+                .map(obstacle -> await(Phase.Finishing, obstacle));
     }
 
     /** A change of zones must not count on a member that stays, but is down until it has been replaced. */
@@ -146,60 +198,76 @@ final class MemberChangePlanner {
                         .anyMatch(shape.changingTo(pool.getSpec().getZones()).nextMembers()::contains);
     }
 
-    private Optional<String> missingConfirmation() {
-        int copies = pool.getSpec().getZones().size();
-        return copies >= shape.zones().size() || Annotations.confirmsCopies(pool, copies)
-                ? Optional.empty()
-                : Optional.of("spec.zones reduces the copies of the data from "
-                        + shape.zones().size() + " to " + copies + ". To confirm, " + confirmation(copies));
-    }
-
-    private static String confirmation(int copies) {
-        return "annotate this StoragePool with " + Annotations.CONFIRM_COPIES + "=" + copies + ".";
-    }
-
-    private MemberChangePlan beginReplacement(Member member) {
+    private ChangeDecision beginReplacement(Member member) {
+        Optional<String> shortage = volumes.shortage(replacesInPlace() ? 0 : 1);
+        if (shortage.isPresent()) {
+            return await(Phase.Blocked, shortage.get());
+        }
         if (!isRequested(member) && safety.hasPendingRestarts()) {
-            return waiting("The volumes are replaced after the rolling restart.");
+            return await(Phase.Pending, "The volumes are replaced after the rolling restart." + obstacles.troubles());
         }
         if (replacesInPlace()) {
-            return awaitHealth(shape.members().stream().filter(other -> !other.equals(member)))
-                    .orElseGet(() -> safety.keepsCopiesWithout(
-                                    member, shape.zones().size() - 1)
-                            ? discard(member)
-                            : waiting("Waiting until the groups of " + member.pod() + " have all other copies."));
+            return replaceInPlace(member);
         }
         return PoolShape.namesOf(shape.zones()).contains(PoolShape.STAND_IN)
-                ? plan(shape, new Blocked(), "To replace members, rename the zone " + PoolShape.STAND_IN + ".")
+                ? await(Phase.Blocked, "To replace members, rename the zone " + PoolShape.STAND_IN + ".")
                 : tryStart(shape.withStandInFor(member));
     }
 
+    private ChangeDecision replaceInPlace(Member member) {
+        boolean hasBegun = PoolShape.recorded(pool)
+                .filter(state -> state.phase() == Phase.ReplacingVolume || state.phase() == Phase.Finishing)
+                .isPresent();
+        return obstacles
+                .unhealthy(shape.members().stream().filter(other -> !other.equals(member)))
+                .or(() -> safety.keepsCopiesWithout(member, shape.zones().size() - 1)
+                        ? Optional.empty()
+                        : Optional.of("Waiting until the groups of " + member.pod() + " have all other copies."))
+                .map(obstacle -> await(hasBegun ? Phase.Finishing : Phase.Pending, obstacle))
+                .orElseGet(() -> act(Phase.ReplacingVolume, sets.discard(member)));
+    }
+
     private boolean replacesInPlace() {
+        return confirmsFewerCopies() && !volumes.isClassUnverified();
+    }
+
+    private boolean confirmsFewerCopies() {
         return shape.zones().size() > 1
                 && Annotations.confirmsCopies(pool, shape.zones().size() - 1);
     }
 
-    private MemberChangePlan tryStart(PoolShape changing) {
+    private ChangeDecision tryStart(PoolShape changing) {
         if (!Member.supportChanges(pool)) {
-            return waiting("Zones and members can change when all members of the pool have been upgraded.");
+            return await(
+                    Phase.Pending, "Zones and members can change when all members of the pool have been upgraded.");
         }
-        if (!scaling.isDone(pool) || scaling.cells() != shape.cells()) {
-            return waiting("The members change after the pool has finished scaling.");
+        if (!scaling.isAtRest(pool) || scaling.cells() != shape.cells()) {
+            return await(
+                    Phase.Pending, "The members change after the pool has finished scaling." + obstacles.troubles());
         }
-        return awaitHealth(shape.members().stream().filter(changing.nextMembers()::contains))
+        return obstacles
+                .unhealthy(shape.members().stream().filter(changing.nextMembers()::contains))
+                .map(obstacle -> await(Phase.Pending, obstacle))
                 .orElseGet(() -> start(changing));
     }
 
-    private MemberChangePlan start(PoolShape changing) {
-        return plan(changing, new Wait(), "Starting the change.");
+    private static ChangeDecision start(PoolShape changing) {
+        return new ChangeDecision(changing, Phase.Starting, new Wait(), "Starting the change.", null);
     }
 
-    private MemberChangePlan proceed(Placement placement) {
+    private ChangeDecision proceed(Placement placement) {
         boolean goesOn = shape.replaced()
                 .map(member -> needsStandIn(member, placement))
-                .orElseGet(() -> hasZonesOfSpec(shape.nextZones()));
+                .orElseGet(() -> hasZonesOfSpec(shape.nextZones()) || cannotReturn(placement));
         if (goesOn
-                && shape.replacing() == null
+                && shape.replacing() != null
+                && observed.isUnplaced(shape.standInHost())
+                && confirmsFewerCopies()
+                && obstacles.lacksNodeForStandIn()) {
+            // The scheduler has found the class, or it would not have looked for a node.
+            return replaceInPlace(shape.replaced().orElseThrow());
+        }
+        if (hasZonesOfSpec(shape.nextZones())
                 && !shape.nextZones().equals(pool.getSpec().getZones())) {
             // The selector of a new zone has been corrected.
             return start(shape.changingTo(pool.getSpec().getZones()));
@@ -208,18 +276,45 @@ final class MemberChangePlanner {
         List<Member> former = goesOn ? shape.members() : shape.nextMembers();
         List<Member> arriving =
                 goal.stream().filter(member -> !former.contains(member)).toList();
+        Phase moving = goesOn ? Phase.Moving : Phase.Returning;
         if (!Member.list(goal).equals(placement.members())) {
             Move move = new Move(new PoolMembers(Member.list(goal), placement.cells(), Member.list(former)));
-            return awaitStart(arriving)
-                    .or(() -> awaitHealth(goal.stream().filter(former::contains)))
+            return obstacles
+                    .notStarted(arriving)
+                    .or(() -> obstacles.unhealthy(needed(goal).filter(former::contains)))
                     .filter(obstacle -> placement.change() == null)
-                    .orElseGet(() -> plan(shape, move, "Requesting the move of the replication groups."));
+                    .map(obstacle -> await(goesOn ? Phase.Starting : Phase.Returning, obstacle))
+                    .orElseGet(() -> act(moving, new Next(move, "Requesting the move of the replication groups.")));
         }
         if (placement.change() != null) {
-            return waiting("Moving the replicas" + (arriving.isEmpty() ? "" : " to " + podsOf(arriving))
-                    + "; groups left: " + placement.change().groupsLeft() + "." + troubles());
+            int left = placement.change().groupsLeft();
+            String message =
+                    "Moving the replicas" + (arriving.isEmpty() ? "" : " to " + ChangeObstacles.podsOf(arriving))
+                            + "; groups left: " + left + "." + obstacles.troubles();
+            return new ChangeDecision(shape, moving, new Wait(), message, left);
         }
-        return safety.areOnlyVoters(goal) ? finish(goesOn, goal) : waiting(AWAITING_LEADERS);
+        return safety.areOnlyVoters(goal) ? finish(goesOn, goal) : await(moving, AWAITING_LEADERS);
+    }
+
+    /** The spec names a third list of zones. A move away from a lost zone must end before the next can start. */
+    private boolean cannotReturn(Placement placement) {
+        List<Member> next = shape.nextMembers();
+        return !hasZonesOfSpec(shape.zones())
+                && (placement.change() != null || Member.list(next).equals(placement.members()))
+                && shape.members().stream().anyMatch(member -> !next.contains(member) && !safety.hasStarted(member))
+                && next.stream().allMatch(safety::hasStarted);
+    }
+
+    /** A zone that is lost during a change must not block it, because its exchange is the next change. */
+    private Stream<Member> needed(List<Member> goal) {
+        List<String> wanted = PoolShape.namesOf(pool.getSpec().getZones());
+        List<Member> staying =
+                goal.stream().filter(member -> wanted.contains(member.zone())).toList();
+        return (2 * staying.size() > goal.size()
+                                && obstacles.missingConfirmation().isEmpty()
+                        ? staying
+                        : goal)
+                .stream();
     }
 
     /** A stand-in that holds nothing is discarded if it has become unnecessary or has the wrong class. */
@@ -227,9 +322,7 @@ final class MemberChangePlanner {
         if (observed.isUnplaced(shape.standInHost())) {
             return isOutdated(member)
                     && !replacesInPlace()
-                    && statefulSet(PoolShape.STAND_IN)
-                            .filter(this::hasOtherClass)
-                            .isEmpty();
+                    && statefulSet(PoolShape.STAND_IN).stream().allMatch(volumes::providesClass);
         }
         boolean isDiscarding = placement.change() == null
                 && claim(member)
@@ -239,82 +332,49 @@ final class MemberChangePlanner {
     }
 
     /** Members that have left the placement still forward requests, so they run until the others serve clients. */
-    private MemberChangePlan finish(boolean goesOn, List<Member> goal) {
-        if (goesOn) {
-            return awaitHealth(goal.stream())
-                    .orElseGet(() -> shape.replaced().map(this::discard).orElseGet(() -> settle(shape.nextZones())));
+    private ChangeDecision finish(boolean goesOn, List<Member> goal) {
+        if (!goesOn) {
+            return goal.stream().anyMatch(safety::isHealthy)
+                    ? settle(shape.zones())
+                    : await(Phase.Returning, "Waiting for a member to be ready.");
         }
-        return goal.stream().anyMatch(safety::isHealthy)
-                ? settle(shape.zones())
-                : waiting("Waiting for a member to be ready.");
+        return obstacles
+                .unhealthy(needed(goal))
+                .map(obstacle -> await(Phase.Moving, obstacle))
+                .or(() -> shape.replaced().map(this::replaceVolume))
+                .orElseGet(() -> settle(shape.nextZones()));
     }
 
-    private MemberChangePlan settle(List<PoolZone> zones) {
-        return plan(shape.settledIn(zones), new Wait(), "Finishing the change.");
+    private ChangeDecision replaceVolume(Member member) {
+        return volumes.shortage(0)
+                .filter(any -> !claim(member).orElseThrow().isMarkedForDeletion())
+                .map(shortage -> await(Phase.Blocked, shortage))
+                .orElseGet(() -> act(Phase.ReplacingVolume, sets.discard(member)));
     }
 
-    private MemberChangePlan discard(Member member) {
-        Optional<StatefulSet> zone = statefulSet(member.zone()).filter(set -> !set.isMarkedForDeletion());
-        if (zone.isEmpty()) {
-            return waiting("Waiting for the StatefulSet of " + member.pod() + ".");
-        }
-        boolean hasOtherSize = zone.get().getSpec().getVolumeClaimTemplates().stream()
-                .anyMatch(template -> VolumeSizePlan.requested(template).compareTo(volumeSize) != 0);
-        return hasOtherSize || hasOtherClass(zone.get())
-                ? recreate(zone.get())
-                : plan(
-                        shape,
-                        new Discard(member, claim(member).orElseThrow()),
-                        "Deleting the PVC " + member.claim() + ".");
-    }
-
-    private MemberChangePlan recreate(StatefulSet set) {
-        return plan(
-                shape,
-                set.isMarkedForDeletion() ? new Wait() : new Recreate(set),
-                "Updating the volume claim template of " + set.getMetadata().getName() + ".");
-    }
-
-    private Optional<MemberChangePlan> awaitStart(List<Member> arriving) {
-        List<Member> missing =
-                arriving.stream().filter(member -> !safety.hasStarted(member)).toList();
-        int copies = shape.zones().size() - 1;
-        String advice = copies > 0 && missing.stream().map(Member::host).anyMatch(shape.standInHost()::equals)
-                ? " If the cluster has no room for it, and you accept " + copies + " copies meanwhile, "
-                        + confirmation(copies)
-                : "";
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of(waiting("Waiting for " + podsOf(missing) + " to start." + troubles() + advice));
-    }
-
-    /** A drained node can have several members, which must not wait for each other. */
-    private Optional<MemberChangePlan> awaitHealth(Stream<Member> members) {
-        List<Member> unhealthy = members.filter(member -> !safety.isHealthy(member) && !isRequested(member))
-                .toList();
-        return unhealthy.isEmpty()
-                ? Optional.empty()
-                : Optional.of(waiting("Waiting for " + podsOf(unhealthy) + " to be ready." + troubles()));
+    private ChangeDecision settle(List<PoolZone> zones) {
+        return new ChangeDecision(shape.settledIn(zones), Phase.Finishing, new Wait(), "Finishing the change.", null);
     }
 
     private List<Member> outdatedMembers() {
         return shape.members().stream().filter(this::isOutdated).toList();
     }
 
+    /** The deletion of a PVC cannot be undone, so the operator completes one that it has begun. */
     private boolean isOutdated(Member member) {
-        return isRequested(member) || claim(member).filter(volumes::isOutdated).isPresent();
+        return isRequested(member)
+                || claim(member)
+                        .filter(claim -> volumes.isOutdated(claim)
+                                || claim.isMarkedForDeletion() && VolumeLabels.hasState(claim, State.Superseded))
+                        .isPresent();
     }
 
     private boolean isRequested(Member member) {
-        return claim(member).filter(requests::include).isPresent();
+        return requests.include(member, observed);
     }
 
     private boolean hasZonesOfSpec(List<PoolZone> zones) {
         return PoolShape.namesOf(zones).equals(PoolShape.namesOf(pool.getSpec().getZones()));
-    }
-
-    private boolean hasOtherClass(StatefulSet set) {
-        return !set.getSpec().getVolumeClaimTemplates().stream().allMatch(volumes::hasClass);
     }
 
     private Optional<PersistentVolumeClaim> claim(Member member) {
@@ -325,30 +385,39 @@ final class MemberChangePlanner {
         return Optional.ofNullable(observed.statefulSets().get(shape.names().statefulSet(zone)));
     }
 
-    private static String podsOf(List<Member> members) {
-        return NameList.of(members.stream().map(Member::pod).toList());
+    private ChangeDecision done() {
+        return await(null, null);
     }
 
-    private String troubles() {
-        return observed.troubles().stream().map(trouble -> " " + trouble).collect(Collectors.joining());
+    private ChangeDecision await(Phase phase, String message) {
+        return act(phase, new Next(new Wait(), message));
     }
 
-    private MemberChangePlan waiting(String messageOrNull) {
-        return plan(shape, new Wait(), messageOrNull);
+    private ChangeDecision act(Phase phase, Next next) {
+        return new ChangeDecision(shape, phase, next.step(), next.message(), null);
     }
 
-    private MemberChangePlan plan(PoolShape next, Step step, String messageOrNull) {
-        String message = messageOrNull == null ? null : subject(next) + messageOrNull;
+    private MemberChangePlan plan(ChangeDecision decision) {
+        PoolShape next = decision.shape();
+        boolean isDone = decision.phase() == null;
+        String progressTime = PoolShape.recorded(pool)
+                .filter(before -> !decision.advances(before))
+                .map(PoolMembership::lastProgressTime)
+                .orElseGet(() -> obstacles.now().truncatedTo(ChronoUnit.SECONDS).toString());
         return new MemberChangePlan(
                 new PoolMembership(
                         next.zones(),
                         next.nextZones(),
                         next.replacing(),
-                        message,
+                        isDone ? null : subject(next) + decision.message(),
                         volumes.appliedClass(),
                         volumes.appliedSize(),
-                        requests.all()),
-                step);
+                        requests.all(),
+                        decision.phase(),
+                        decision.groupsLeft(),
+                        isDone ? null : progressTime,
+                        volumes.formerClass()),
+                decision.step());
     }
 
     private String subject(PoolShape next) {

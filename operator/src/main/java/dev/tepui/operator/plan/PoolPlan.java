@@ -11,6 +11,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.StandIn;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -49,6 +50,7 @@ import java.util.stream.Collectors;
  * @param poisonEntries the log entries that have stopped groups
  * @param scaling the number of members to run, and the member list to send to the pool
  * @param change the plan for other zones and for the replacement of members
+ * @param marks the labels to write to volumes, before anything else
  * @param cells a new, load-based number of cells for the spec; empty if it is unchanged
  */
 public record PoolPlan(
@@ -69,6 +71,7 @@ public record PoolPlan(
         List<PoisonEntry> poisonEntries,
         CellScalingPlan scaling,
         MemberChangePlan change,
+        List<VolumeMark> marks,
         Optional<DesiredCells> cells) {
     private static final PoolQuotas NO_QUOTAS = new PoolQuotas(null, null);
 
@@ -83,7 +86,7 @@ public record PoolPlan(
         CellScalingPlan scaling = CellScalingPlan.decide(observed, formation);
         MemberStates members = MemberStates.of(observed, formation, scaling, outages);
         VolumeSizePlan volumes = VolumeSizePlan.decide(observed);
-        MemberChangePlan change = new MemberChangePlanner(observed, scaling, volumes.size()).decide(formation);
+        MemberChangePlan change = new MemberChangePlanner(observed, scaling, volumes.size(), now).decide(formation);
         ChangeSafety safety = new ChangeSafety(observed);
         Set<String> unused = safety.unusedZones();
         Map<Boolean, List<StatefulSet>> byUse = desired.statefulSets().stream()
@@ -95,7 +98,9 @@ public record PoolPlan(
                 .andAtOnce(byUse.get(false));
         List<HasMetadata> apply = new ArrayList<>(desired.shared());
         desired.disruptionBudget()
-                .map(budget -> DrainingZone.budget(budget, observed, members))
+                .map(budget -> safety.absentMembers().isEmpty()
+                        ? DrainingZone.budget(budget, observed, members)
+                        : EvictionGuard.without(safety.absentMembers(), budget, observed))
                 .map(budget -> EvictionGuard.allowed(budget, observed.pods(), members))
                 .ifPresent(apply::add);
         apply.addAll(rollout.statefulSets());
@@ -103,6 +108,7 @@ public record PoolPlan(
                 .ifPresent(apply::add);
         boolean superfluousBudget = desired.disruptionBudget().isEmpty() && observed.disruptionBudgetExists();
         boolean settled = !change.isInProgress()
+                && !PoolShape.of(observed.pool()).isChanging()
                 && scaling.isDone(observed.pool())
                 && volumes.expanding().isEmpty();
         Optional<Secret> secret = observed.access().isPresent() ? Optional.empty() : Optional.of(desired.adminSecret());
@@ -124,6 +130,7 @@ public record PoolPlan(
                 PoisonEntry.find(observed),
                 scaling,
                 change,
+                formation instanceof BootstrapPlan.Formed ? VolumeMark.find(observed, change.step(), now) : List.of(),
                 settled ? cells(observed, volumes) : Optional.empty());
     }
 

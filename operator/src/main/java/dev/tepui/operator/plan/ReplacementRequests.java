@@ -21,9 +21,8 @@ import java.util.Optional;
 record ReplacementRequests(List<Request> all, List<String> unknown) {
     static ReplacementRequests of(ObservedPool observed) {
         PoolShape shape = PoolShape.of(observed.pool());
-        List<Request> recorded = PoolShape.recorded(observed.pool())
-                .map(PoolMembership::requests)
-                .orElse(List.of());
+        List<Request> recorded =
+                observed.lastMembership().map(PoolMembership::requests).orElse(List.of());
         List<Request> all = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         for (String entry : Annotations.replacedMembers(observed.pool())) {
@@ -53,8 +52,10 @@ record ReplacementRequests(List<Request> all, List<String> unknown) {
         return new Request(before.entry(), replaced, serves && !replaced.equals(present));
     }
 
-    boolean include(PersistentVolumeClaim claim) {
-        return all.stream().anyMatch(request -> claim.getMetadata().getUid().equals(request.claimUID()));
+    boolean include(Member member, ObservedPool observed) {
+        PersistentVolumeClaim claim = observed.claims().get(member.claim());
+        return claim != null
+                && all.stream().anyMatch(request -> claim.getMetadata().getUid().equals(request.claimUID()));
     }
 
     Optional<String> obstacle() {

@@ -108,7 +108,7 @@ public sealed interface TablePlan {
                             + " in this namespace, and the operator is configured not to create one. Apply it.");
         }
         if (observed.earlierData().exists()) {
-            return new Wait(ConditionReason.EARLIER_DATA_FOUND, PoolHold.ofDefaultPool(observed.earlierData()));
+            return new Wait(ConditionReason.EARLIER_DATA_FOUND, PoolHold.ofDefaultPool(names, observed.earlierData()));
         }
         Instant created = Instant.parse(observed.table().getMetadata().getCreationTimestamp());
         if (defaultPools.shared().isPresent()) {

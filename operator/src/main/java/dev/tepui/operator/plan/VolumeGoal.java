@@ -3,14 +3,21 @@ package dev.tepui.operator.plan;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolStorage;
+import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.VolumeSupply;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which volumes the spec requires to be replaced. Only an edit of the spec counts, because volumes also differ
@@ -42,28 +49,121 @@ record VolumeGoal(ObservedPool observed) {
 
     /** Null during a change, so that a reverted change also replaces the volumes that it has created. */
     String appliedClass() {
-        return changesClass() && !holdsForAll(this::hasClass) ? null : spec().storageClassName();
+        return isClassPending() ? null : spec().storageClassName();
+    }
+
+    /** The class before the change in progress; null if there is none. */
+    String formerClass() {
+        return isClassPending()
+                ? recorded()
+                        .map(PoolMembership::formerStorageClassName)
+                        .or(() -> observed.claims().values().stream()
+                                .filter(claim -> !hasClass(claim) && !DataVolume.isEmpty(claim))
+                                .map(VolumeGoal::classOf)
+                                .findFirst())
+                        .orElse(null)
+                : null;
+    }
+
+    /** Whether a new class may not exist, because the operator cannot read it and no volume has it yet. */
+    boolean isClassUnverified() {
+        return changesClass()
+                && !observed.volumes().supply().isKnown()
+                && !holdsForAny(claim -> hasClass(claim) && !DataVolume.isEmpty(claim));
+    }
+
+    /** Why the class cannot give each member that lacks it a volume, and this many further ones. */
+    Optional<String> shortage(int further) {
+        VolumeSupply supply = observed.volumes().supply();
+        long lacking = PoolShape.of(observed.pool()).members().stream()
+                .map(member -> observed.claims().get(member.claim()))
+                .filter(claim -> claim == null || !hasClass(claim) || DataVolume.isEmpty(claim))
+                .count();
+        if (!changesClass() || lacking == 0 || supply.available() >= lacking + further) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                supply.classExists() || supply.available() > 0
+                        ? "The storage class \"" + wantedClass() + "\" has " + supply.available()
+                                + " available volumes, and the change needs " + (lacking + further)
+                                + ". Add volumes, or revert the change."
+                        : "The storage class \"" + wantedClass() + "\" does not exist. Correct"
+                                + " spec.storage.storageClassName, or create the class.");
     }
 
     Quantity appliedSize() {
-        return isSizeDecreased() ? recorded().orElseThrow().size() : spec().size();
+        return isSizeDecreased() ? recordedSize().orElseThrow() : spec().size();
     }
 
-    boolean hasClass(PersistentVolumeClaim claim) {
-        return Objects.equals(spec().storageClassName(), claim.getSpec().getStorageClassName());
+    /** Whether a StatefulSet creates PVCs of the class that a replacement needs. */
+    boolean providesClass(StatefulSet set) {
+        return namesClass(set, wantedClass());
+    }
+
+    /** Whether a StatefulSet can stay as it is, unless one of its members is replaced. */
+    boolean hasClass(StatefulSet set) {
+        return providesClass(set) || namesClass(set, spec().storageClassName());
+    }
+
+    private static boolean namesClass(StatefulSet set, String nameOrNull) {
+        return set.getSpec().getVolumeClaimTemplates().stream()
+                .allMatch(template ->
+                        Objects.equals(nameOrNull, template.getSpec().getStorageClassName()));
+    }
+
+    private boolean hasClass(PersistentVolumeClaim claim) {
+        return classOf(claim).equals(wantedClass());
+    }
+
+    private static String classOf(PersistentVolumeClaim claim) {
+        return Objects.requireNonNullElse(claim.getSpec().getStorageClassName(), "");
+    }
+
+    private String wantedClass() {
+        return Optional.ofNullable(spec().storageClassName())
+                .or(() -> recorded().map(PoolMembership::formerStorageClassName))
+                .orElse(null);
     }
 
     private boolean changesClass() {
-        String wanted = spec().storageClassName();
+        String wanted = wantedClass();
         return wanted != null
                 && recorded()
-                        .filter(state -> !wanted.equals(state.storageClassName()))
+                        .filter(state -> !wanted.equals(state.storageClassName())
+                                || !returning().allMatch(this::hasClass))
                         .isPresent();
     }
 
+    /** A change lasts until its volumes exist, and no StatefulSet could create one of another class. */
+    private boolean isClassPending() {
+        PoolShape shape = PoolShape.of(observed.pool());
+        return changesClass()
+                && !(holdsForAll(claim -> hasClass(claim) && !DataVolume.isEmpty(claim))
+                        && shape.runningZones().stream()
+                                .map(zone -> observed.statefulSets()
+                                        .get(shape.names().statefulSet(zone.name())))
+                                .allMatch(set -> set != null && hasClass(set)));
+    }
+
+    /** The retained volumes of members that run again, which may have missed a change. */
+    private Stream<PersistentVolumeClaim> returning() {
+        return observed.claims().values().stream().filter(claim -> VolumeLabels.hasState(claim, State.Superseded));
+    }
+
+    private Optional<Quantity> recordedSize() {
+        Stream<Quantity> missed = spec().growth() == null && holdsForAny(claim -> !isLarger(claim))
+                ? returning().map(VolumeSizePlan::requested)
+                : Stream.empty();
+        return Stream.concat(recorded().map(PoolMembership::size).stream(), missed)
+                .max(Comparator.naturalOrder());
+    }
+
+    private boolean holdsForAny(Predicate<PersistentVolumeClaim> test) {
+        return observed.claims().values().stream().anyMatch(test);
+    }
+
     private boolean isSizeDecreased() {
-        return recorded()
-                        .map(PoolMembership::size)
+        return recordedSize()
                         .filter(applied -> VolumeSizePlan.isLess(spec().size(), applied))
                         .isPresent()
                 && !holdsForAll(claim -> !isLarger(claim));
@@ -89,7 +189,7 @@ record VolumeGoal(ObservedPool observed) {
     }
 
     private Optional<PoolMembership> recorded() {
-        return PoolShape.recorded(observed.pool());
+        return observed.lastMembership();
     }
 
     private PoolStorage spec() {

@@ -66,7 +66,8 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
 
     /** Whether a pod may be about to restart because it was released. */
     boolean isReleased(int ordinal) {
-        return ordinal >= partition() && (isRolledBack() || updated() < replicas() - partition());
+        return ordinal >= partition()
+                && (isRolledBack() && strays.contains(name() + "-" + ordinal) || updated() < replicas() - partition());
     }
 
     /** The partition at which only the pods that were already released restart. */

@@ -3,6 +3,7 @@ package dev.tepui.operator.pool;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.operator.apply.PoolApplier;
 import dev.tepui.operator.apply.RegionApplier;
 import dev.tepui.operator.apply.StatusApplier;
@@ -18,6 +19,7 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.AccessObserver;
 import dev.tepui.operator.observe.CredentialsObserver;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.KeySecret;
 import dev.tepui.operator.observe.LeadershipTransfers;
 import dev.tepui.operator.observe.ObservedBootstrap;
@@ -170,15 +172,9 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             }
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
         }
-        Optional<String> correction = Member.areBootstrapped(pool) ? Optional.empty() : correct(pool, context);
-        if (correction.isPresent()) {
-            statusApplier.write(pool, PoolStatusOf.corrected(pool, correction.get(), clock.instant()), context);
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
-        }
-        Optional<String> hold = PoolHold.of(pool, observer.observeEarlierVolumes(pool, context));
-        if (hold.isPresent()) {
-            boolean outdated = statusApplier.write(pool, PoolStatusOf.held(pool, hold.get(), clock.instant()), context);
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(outdated ? AT_ONCE : settings.refresh());
+        Optional<Duration> notStarted = Member.areBootstrapped(pool) ? Optional.empty() : prepare(pool, context);
+        if (notStarted.isPresent()) {
+            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(notStarted.get());
         }
         ObservedPool observed = observer.observe(pool, context);
         DesiredTls tls = certificates.apply(observed, context);
@@ -196,6 +192,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         boolean outdated = statusApplier.write(pool, status, context);
         PoolStatusOf.newProblems(pool, outcome)
                 .forEach(problem -> statusApplier.report(problem.secret(), PoolStatusOf.unusable(problem), context));
+        outcome.notices().forEach(notice -> statusApplier.report(pool, notice, context));
         PoolStatusOf.rebuilt(outcome).ifPresent(notice -> statusApplier.report(pool, notice, context));
         outcome.scaled().ifPresent(scaled -> statusApplier.report(pool, PoolStatusOf.scaled(pool, scaled), context));
         if (outdated) {
@@ -206,6 +203,27 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                         transferLeadership || hasAdvanced(pool, status) || clients.hasPendingTenants()
                                 ? WHILE_STARTING
                                 : next(pool, tls.changing() || !clients.areTenantsConfirmed(), status));
+    }
+
+    /** Handles what a pool finds before its bootstrap. Returns when to reconcile again, unless its members may run. */
+    private Optional<Duration> prepare(StoragePool pool, Context<StoragePool> context) {
+        List<DataVolume> volumes = observer.observeEarlierVolumes(pool, context);
+        Optional<String> hold = PoolHold.of(pool, volumes);
+        Optional<PoolRecord> interrupted = PoolHold.interruptedChange(pool, volumes);
+        if (hold.isEmpty() && interrupted.isPresent()) {
+            statusApplier.write(pool, PoolStatusOf.resumed(pool, interrupted.get(), clock.instant()), context);
+            return Optional.of(AT_ONCE);
+        }
+        // A correction would delete the StatefulSets of the members that a change has added.
+        Optional<String> correction =
+                hold.isPresent() && PoolHold.isChanging(volumes) ? Optional.empty() : correct(pool, context);
+        if (correction.isPresent()) {
+            statusApplier.write(pool, PoolStatusOf.corrected(pool, correction.get(), clock.instant()), context);
+            return Optional.of(WHILE_STARTING);
+        }
+        return hold.map(message -> statusApplier.write(pool, PoolStatusOf.held(pool, message, clock.instant()), context)
+                ? AT_ONCE
+                : settings.refresh());
     }
 
     /** @return a message about what is being recreated; empty if everything matches the spec */

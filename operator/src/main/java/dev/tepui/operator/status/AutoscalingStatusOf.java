@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.PoolAutoscalingSignal;
 import dev.tepui.crd.v1alpha1.PoolAutoscalingStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
 import dev.tepui.operator.plan.DesiredCells;
@@ -72,6 +73,9 @@ final class AutoscalingStatusOf {
     private static Optional<String> obstacle(StoragePool pool, PoolPlan plan) {
         if (DesiredCells.appliedBy(pool).isPresent()) {
             return Optional.of("Autoscaling is inactive because a manifest sets spec.cells.");
+        }
+        if (plan.change().isInProgress() || PoolShape.of(pool).isChanging()) {
+            return Optional.of("Autoscaling waits until the change of zones or volumes has finished.");
         }
         if (!plan.volumes().expanding().isEmpty()) {
             return Optional.of("Autoscaling waits until the volumes are expanded.");

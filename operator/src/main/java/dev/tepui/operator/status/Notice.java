@@ -63,6 +63,8 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.ENCRYPTION_KEY_MISSING,
                     ConditionReason.PREDECESSOR_ACTIVE,
                     ConditionReason.HELD_FOR_RECOVERY,
+                    ConditionReason.CREATED_BEFORE_RECOVERY,
+                    ConditionReason.WRITTEN_BEFORE_RECOVERY,
                     ConditionReason.OBJECT_CONFLICT,
                     ConditionReason.OBJECT_REFUSED,
                     ConditionReason.PODS_IMPOSSIBLE,

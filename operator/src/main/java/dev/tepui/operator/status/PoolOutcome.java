@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param rebuilt the member whose PVC was deleted so that it gets a new volume; usually empty
  * @param expansionRejected the API server's message if it rejected a volume expansion; otherwise empty
  * @param scaled the cell count that autoscaling wrote to the spec; empty if it is unchanged
+ * @param notices the events of a change of members
  * @param access the result of the client authentication plan
  * @param regions the result of peering the pool with those of other regions
  */
@@ -25,5 +26,6 @@ public record PoolOutcome(
         Optional<LostVolume> rebuilt,
         Optional<String> expansionRejected,
         Optional<DesiredCells> scaled,
+        List<Notice> notices,
         AccessOutcome access,
         RegionOutcome regions) {}

@@ -9,6 +9,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.InitialGroupCount;
 import dev.tepui.operator.naming.Labels;
@@ -110,6 +111,18 @@ public final class PoolStatusOf {
         return notStarted(pool, Fact.isTrue(ConditionType.STALLED, ConditionReason.EARLIER_DATA_FOUND, message), now);
     }
 
+    /** The status of a pool that continues the change that its volumes have recorded. */
+    public static StoragePoolStatus resumed(StoragePool pool, PoolRecord recorded, Instant now) {
+        String message = "The volumes show a change of members in progress, which the pool continues.";
+        StoragePoolStatus status =
+                notStarted(pool, Fact.isTrue(ConditionType.RECONCILING, ConditionReason.STARTING, message), now);
+        status.setFormed(true);
+        status.setPoolID(recorded.poolID());
+        status.setCells(recorded.cells());
+        status.setMembership(recorded.membership());
+        return status;
+    }
+
     private static StoragePoolStatus notStarted(StoragePool pool, Fact cause, Instant now) {
         StoragePoolStatus status = copy(pool);
         Long generation = pool.getMetadata().getGeneration();
@@ -153,9 +166,11 @@ public final class PoolStatusOf {
 
     /** The events for the changes between the pool's current status and the new one. */
     public static List<Notice> notices(StoragePool pool, StoragePoolStatus after) {
-        return Stream.concat(
-                        DamageStatusOf.notices(pool.getStatus(), after).stream(),
-                        Notice.between(conditionsBefore(pool), after.getConditions()).stream())
+        return Stream.of(
+                        DamageStatusOf.notices(pool.getStatus(), after),
+                        Notice.between(conditionsBefore(pool), after.getConditions()),
+                        ChangeNotices.between(pool, after).stream().toList())
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -218,7 +233,8 @@ public final class PoolStatusOf {
                     ConditionType.STALLED,
                     ConditionReason.OBJECT_REFUSED,
                     "The Kubernetes API rejected objects of the pool. " + String.join("; ", outcome.refused())));
-        } else if (outcome.expansionRejected().isPresent()) {
+        } else if (outcome.expansionRejected().isPresent()
+                && plan.change().message().isEmpty()) {
             facts.add(Fact.isTrue(
                     ConditionType.STALLED,
                     ConditionReason.EXPANSION_REFUSED,
@@ -357,7 +373,7 @@ public final class PoolStatusOf {
                         "All members of this pool are empty, but it held data, so it is not bootstrapped again. Restore"
                                 + " the volumes. To recover from the object store instead, add status.poolID to"
                                 + " spec.objectStore.recovery.lostPools; if this reason remains, delete all PVCs and"
-                                + " pods of the pool together. To start from scratch, delete the pool.");
+                                + " pods of the pool together. To start from scratch, delete the pool and its PVCs.");
             case BootstrapPlan.Mismatch mismatch ->
                 Fact.isFalse(ConditionType.READY, ConditionReason.IDENTITY_MISMATCH, mismatch.message());
             case BootstrapPlan.Formed formed ->

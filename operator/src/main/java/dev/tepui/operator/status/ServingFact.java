@@ -1,9 +1,11 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.observe.MissingVolumes;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.PoolPlan;
 import java.util.List;
@@ -76,6 +78,7 @@ final class ServingFact {
         PoolNames names = PoolNames.of(observed.pool());
         return stranded.isEmpty()
                         || plan.change().isInProgress()
+                                && plan.change().status().phase() != Phase.Finishing
                         || !observed.lostVolumes().isEmpty()
                 ? List.of()
                 : List.of("If a volume is on a node that will not return, run: kubectl tepui replace --namespace "

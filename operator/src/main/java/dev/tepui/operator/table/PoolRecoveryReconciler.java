@@ -3,18 +3,17 @@ package dev.tepui.operator.table;
 import dev.tepui.admin.RecoveryState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.apply.TableApplier;
 import dev.tepui.operator.apply.TenantCalls;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.plan.TakeoverPlan;
-import dev.tepui.operator.status.Conditions;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -54,9 +53,7 @@ public class PoolRecoveryReconciler implements Reconciler<StoragePool> {
 
     @Override
     public UpdateControl<StoragePool> reconcile(StoragePool pool, Context<StoragePool> context) {
-        if (pool.getStatus() == null
-                || !Conditions.isFalse(pool.getStatus().getConditions(), ConditionType.TABLES_RECOVERED)
-                || pool.isMarkedForDeletion()) {
+        if (!RecoverySettings.isRecovering(pool) || pool.isMarkedForDeletion()) {
             return UpdateControl.noUpdate();
         }
         if (!observer.isManagedByAnotherOperator(pool) && !Annotations.isPaused(pool)) {

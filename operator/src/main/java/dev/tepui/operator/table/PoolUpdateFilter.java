@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.HighAvailabilityFact;
 import dev.tepui.operator.status.IntegrityFacts;
@@ -27,6 +28,7 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
             boolean backups,
             boolean integrations,
             boolean objectStore,
+            boolean recovers,
             List<String> tablesToRestore,
             Optional<String> availabilityWarning) {
         static Reported of(StoragePool pool) {
@@ -42,6 +44,7 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
                     Member.supportBackups(pool),
                     Member.supportIntegrations(pool),
                     pool.getSpec() != null && Member.haveObjectStore(pool),
+                    RecoverySettings.isRecovering(pool),
                     IntegrityFacts.tablesToRestore(pool),
                     HighAvailabilityFact.warningForTables(pool));
         }

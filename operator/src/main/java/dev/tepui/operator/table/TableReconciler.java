@@ -28,6 +28,7 @@ import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.CredentialsPlan;
+import dev.tepui.operator.plan.PlaceholderPlan;
 import dev.tepui.operator.plan.RestorePlan;
 import dev.tepui.operator.plan.SecretProblem;
 import dev.tepui.operator.plan.TableDeletion;
@@ -37,6 +38,7 @@ import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.operator.status.MigrationStatusOf;
 import dev.tepui.operator.status.Notice;
+import dev.tepui.operator.status.PlaceholderStatusOf;
 import dev.tepui.operator.status.RecoveryWindowChange;
 import dev.tepui.operator.status.RestoreStatusOf;
 import dev.tepui.operator.status.TableStatusOf;
@@ -189,9 +191,13 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         Optional<NodeResponse<TableState>> declared = applier.perform(plan, context.getClient());
         TableStatus status = TableStatusOf.compute(observed, plan, declared, effective.advice(), clock.instant());
         RestoreStatusOf.add(status, observed, applier.perform(RestorePlan.of(observed)), clock.instant());
+        PlaceholderPlan placeholder = applier.perform(
+                PlaceholderPlan.of(observed, observer.placeholder(observed), PlaceholderStatusOf.wasWritten(table)),
+                observed);
+        PlaceholderStatusOf.add(status, table, placeholder, clock.instant());
         boolean outdated = statusApplier.write(table, status, context);
         TableStatusOf.adopted(plan, declared).ifPresent(notice -> statusApplier.report(table, notice, context));
-        Duration next = outdated ? AT_ONCE : next(status, observed);
+        Duration next = outdated ? AT_ONCE : next(status, observed, placeholder);
         if (plan instanceof TablePlan.Keep && next.equals(settings.refresh())) {
             listings.settle(table, listed.map(TableListings.Listed::at).orElseGet(clock::instant));
         }
@@ -301,7 +307,14 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         return DeleteControl.noFinalizerRemoval().rescheduleAfter(duration.toMillis());
     }
 
-    private Duration next(TableStatus status, ObservedTable observed) {
+    private Duration next(TableStatus status, ObservedTable observed, PlaceholderPlan placeholder) {
+        if (placeholder instanceof PlaceholderPlan.Remove || placeholder instanceof PlaceholderPlan.Skip) {
+            return WHILE_CHANGING;
+        }
+        if (placeholder instanceof PlaceholderPlan.Keep keep
+                && keep.reason() == ConditionReason.CREATED_BEFORE_RECOVERY) {
+            return WHILE_WAITING;
+        }
         Duration usual = RecoveryWindowChange.isLikely(status, observed.pool(), clock.instant())
                 ? Collections.min(List.of(WHILE_WAITING, usualInterval(status)))
                 : usualInterval(status);

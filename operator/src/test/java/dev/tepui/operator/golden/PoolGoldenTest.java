@@ -15,6 +15,7 @@ import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
+import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.Notice;
@@ -87,6 +88,7 @@ class PoolGoldenTest {
                 plan.repair().rebuild(),
                 Optional.empty(),
                 plan.cells(),
+                List.of(),
                 AccessOutcome.FINE,
                 files.optionalInput("regions", RegionOutcome.class).orElse(RegionOutcome.FINE));
         boolean transferLeadership = members.map(Members::handOver).orElse(false);
@@ -124,7 +126,8 @@ class PoolGoldenTest {
         boolean budget = members.map(Members::budgetExists).orElse(false);
         ObservedPool polled = new ObservedPool(pool, existing, claims, budget, access, responses, List.of(), pods);
         List<PoolLoad> loads = pool.getSpec().getAutoscaling() == null ? List.of() : List.of(PoolLoad.of(polled, NOW));
-        return new ObservedPool(pool, existing, claims, budget, access, responses, List.of(), pods, loads);
+        return new ObservedPool(
+                pool, existing, claims, budget, access, responses, List.of(), pods, PoolVolumes.NONE, loads);
     }
 
     private static Map<String, Object> describe(PoolPlan plan) {

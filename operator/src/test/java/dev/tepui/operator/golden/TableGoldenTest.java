@@ -215,7 +215,14 @@ class TableGoldenTest {
                 EarlierData.of(
                         TableObserver.poolOf(table),
                         files.optionalInput("volumes", DataVolume[].class)
-                                .map(List::of)
+                                .map(volumes -> Stream.of(volumes)
+                                        .map(volume -> new DataVolume(
+                                                volume.object(),
+                                                volume.zone(),
+                                                volume.cell(),
+                                                volume.released(),
+                                                Optional.empty()))
+                                        .toList())
                                 .orElse(List.of()),
                         Stream.concat(Stream.of(table), files.optionalInput("neighbour", Table.class).stream())
                                 .toList()),

@@ -3,8 +3,10 @@ package dev.tepui.operator.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import io.fabric8.kubernetes.client.http.StandardHttpRequest;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -65,6 +67,10 @@ class OperatorMetricReferenceTest {
         StoragePool pool = new StoragePool();
         pool.getMetadata().setNamespace("shop");
         pool.getMetadata().setName("default");
+        pool.setStatus(new KubernetesSerialization()
+                .unmarshal(
+                        "membership: {phase: Moving, lastProgressTime: '2027-01-04T12:00:00Z'}",
+                        StoragePoolStatus.class));
         ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(pool));
         BackupMetrics.register(registry, Stream::empty);
         BackupMetrics.registerSchedules(registry, Stream::empty, Clock.systemUTC());

@@ -199,6 +199,16 @@ public final class FakeNodeClient implements NodeClient {
     }
 
     @Override
+    public NodeResponse<Void> removePlaceholder(PoolAccess pool, String tableName) {
+        return new NodeResponse.NotFound<>();
+    }
+
+    @Override
+    public NodeResponse<Void> reopenPlaceholder(PoolAccess pool, String tableName) {
+        return new NodeResponse.NotFound<>();
+    }
+
+    @Override
     public NodeResponse<Void> putMembers(PoolAccess pool, PoolMembers members) {
         return fails("members " + members) ? new NodeResponse.Unreachable<>("nobody") : new NodeResponse.Ok<>(null);
     }

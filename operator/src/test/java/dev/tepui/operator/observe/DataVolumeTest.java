@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DataVolumeTest {
@@ -30,8 +31,9 @@ class DataVolumeTest {
         assertThat(DataVolume.among(
                         POOL, Instant.MAX, claims, List.of(volume("foreign", "data-db-postgres-0", "uid", "Retain"))))
                 .containsExactly(
-                        new DataVolume("PersistentVolumeClaim data-db-eu-1-12", "eu-1", 12, false),
-                        new DataVolume("PersistentVolumeClaim data-db-restored-0", "restored", 0, false));
+                        new DataVolume("PersistentVolumeClaim data-db-eu-1-12", "eu-1", 12, false, Optional.empty()),
+                        new DataVolume(
+                                "PersistentVolumeClaim data-db-restored-0", "restored", 0, false, Optional.empty()));
     }
 
     @Test
@@ -46,9 +48,9 @@ class DataVolumeTest {
 
         assertThat(DataVolume.among(POOL, Instant.MAX, List.of(claim("data-db-a-0", OWN, BOUND)), volumes))
                 .containsExactly(
-                        new DataVolume("PersistentVolumeClaim data-db-a-0", "a", 0, false),
-                        new DataVolume("PersistentVolume reserved", "b", 0, false),
-                        new DataVolume("PersistentVolume released", "c", 0, true));
+                        new DataVolume("PersistentVolumeClaim data-db-a-0", "a", 0, false, Optional.empty()),
+                        new DataVolume("PersistentVolume reserved", "b", 0, false, Optional.empty()),
+                        new DataVolume("PersistentVolume released", "c", 0, true, Optional.empty()));
     }
 
     @Test

@@ -175,7 +175,7 @@ class ForcedRecoveryTest {
             state: {waiting: {}}, lastState: {terminated: {exitCode: 70}}       |            | false
             state: {running: {}}, lastState: {terminated: {exitCode: 3}}        |            | false
             state: {terminated: {exitCode: 137, reason: OOMKilled}}             |            | false
-            state: {terminated: {exitCode: 3}}                                  | 2026-11-23 | true
+            state: {terminated: {exitCode: 3}}                                  | 2026-11-23T12:00:00Z | true
             ready: true, lastState: {terminated: {exitCode: 3}}                 |            | true
             state: {terminated: {exitCode: 137}}                                |            | true
             state: {terminated: {exitCode: 65}}                                 |            | true

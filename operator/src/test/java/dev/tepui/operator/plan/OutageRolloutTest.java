@@ -203,6 +203,7 @@ class OutageRolloutTest {
                             phase == Phase.BACKOFF,
                             false,
                             Optional.empty(),
+                            null,
                             null));
             responses.put(
                     member.host(),

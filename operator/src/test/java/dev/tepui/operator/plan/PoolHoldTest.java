@@ -36,10 +36,11 @@ class PoolHoldTest {
                 spec: {zones: [{name: a}, {name: b}, {name: c}], objectStore: {recovery: {policy: %s}}}
                 """.formatted(policy), StoragePool.class);
         List<DataVolume> volumes = Stream.of(existing.split(" "))
-                .map(name -> new DataVolume(name, name.substring(0, 1), name.charAt(1) - '0', name.endsWith("r")))
+                .map(name -> new DataVolume(
+                        name, name.substring(0, 1), name.charAt(1) - '0', name.endsWith("r"), Optional.empty()))
                 .toList();
 
-        assertThat(PoolHold.of(pool, volumes).map(message -> message.replaceAll(".*: ([^.]+)\\..*", "$1")))
+        assertThat(PoolHold.of(pool, volumes).map(message -> message.replaceAll("[^:]*: ([^.]+)\\..*", "$1")))
                 .isEqualTo(Optional.ofNullable(missed));
 
         pool.getMetadata().setAnnotations(Map.of("tepui.dev/ignore-earlier-volumes", "true"));

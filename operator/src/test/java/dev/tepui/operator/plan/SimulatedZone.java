@@ -112,6 +112,7 @@ final class SimulatedZone {
                 false,
                 false,
                 Optional.empty(),
+                null,
                 null);
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
@@ -80,6 +81,41 @@ class TableHoldTest {
 
         assertThat(describe(origin(table, policy, new NodeResponse.Ok<>(state(state)))))
                 .isEqualTo(result);
+    }
+
+    /** The pool's state, its policy, the table's items, whether it has had items, and the plan. */
+    @TestFactory
+    Stream<DynamicTest> shouldRemoveOnlyAnUnwrittenPlaceholderThatCanBeRestored() {
+        return CaseTable.tests("""
+                free     | Restore | 0 | false | None
+                held     | Restore | 0 | false | Remove
+                held     | Restore | 1 | false | WRITTEN_BEFORE_RECOVERY
+                held     | Restore | 0 | true  | WRITTEN_BEFORE_RECOVERY
+                held     | Hold    | 0 | false | CREATED_BEFORE_RECOVERY
+                held     | Skip    | 1 | true  | Skip
+                waiting  | Restore | 0 | false | CREATED_BEFORE_RECOVERY
+                noBackup | Restore | 0 | false | CREATED_BEFORE_RECOVERY
+                global   | Restore | 0 | false | CREATED_BEFORE_RECOVERY
+                """, TableHoldTest::checkPlaceholder);
+    }
+
+    private static void checkPlaceholder(String... cells) {
+        Table table = table(null);
+        table.getMetadata().setUid("uid");
+        TableState empty = YAML.unmarshal(
+                "--- {name: orders, id: t, status: ACTIVE, resource: uid, itemCount: " + cells[2] + "}",
+                TableState.class);
+
+        PlaceholderPlan plan = PlaceholderPlan.of(
+                observed(table, cells[1], new NodeResponse.Ok<>(empty)),
+                Optional.of(new NodeResponse.Ok<>(state(cells[0]))),
+                Boolean.parseBoolean(cells[3]));
+
+        assertThat(
+                        plan instanceof PlaceholderPlan.Keep keep
+                                ? keep.reason().name()
+                                : plan.getClass().getSimpleName())
+                .isEqualTo(cells[4]);
     }
 
     @TestFactory
@@ -171,22 +207,25 @@ class TableHoldTest {
     }
 
     private static Optional<RestoreOrigin> origin(Table table, String policy, NodeResponse<RecoveryState> response) {
+        return new TableHold(observed(table, policy, new NodeResponse.NotFound<>()), table.getSpec()).origin(response);
+    }
+
+    private static ObservedTable observed(Table table, String policy, NodeResponse<TableState> inPool) {
         StoragePool pool = pool(policy);
         Optional<RestoreOrigin> ofSpec =
                 Optional.ofNullable(table.getSpec().getRestoreFrom()).map(source -> new RestoreOrigin.Known(null));
-        ObservedTable observed = new ObservedTable(
+        return new ObservedTable(
                 table,
                 PoolNames.of(pool),
                 Optional.of(pool),
                 Optional.empty(),
-                Optional.empty(),
+                Optional.of(inPool),
                 null,
                 false,
                 EarlierData.NONE,
                 ClusterTopology.NOT_READ,
                 ofSpec,
                 Map.of());
-        return new TableHold(observed, table.getSpec()).origin(response);
     }
 
     private static String describe(Optional<RestoreOrigin> origin) {

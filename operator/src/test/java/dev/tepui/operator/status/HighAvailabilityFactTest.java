@@ -92,7 +92,15 @@ class HighAvailabilityFactTest {
                 pods.put(
                         Member.podOf(hosts.get(i)),
                         new MemberPod(
-                                "1", true, false, false, false, false, Optional.empty(), "node-" + nodes.charAt(i)));
+                                "1",
+                                true,
+                                false,
+                                false,
+                                false,
+                                false,
+                                Optional.empty(),
+                                "node-" + nodes.charAt(i),
+                                null));
             }
         }
         return new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), pods);

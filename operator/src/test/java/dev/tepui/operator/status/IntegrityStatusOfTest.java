@@ -329,7 +329,9 @@ class IntegrityStatusOfTest {
                     unreachable.contains(member)
                             ? new NodeResponse.Unreachable<>("down")
                             : new NodeResponse.Ok<>(report(member, host)));
-            pods.put(Member.podOf(host), new MemberPod("1", true, false, false, false, false, Optional.empty(), null));
+            pods.put(
+                    Member.podOf(host),
+                    new MemberPod("1", true, false, false, false, false, Optional.empty(), null, null));
         }
         return new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), pods);
     }

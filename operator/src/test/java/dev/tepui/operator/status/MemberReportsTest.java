@@ -94,6 +94,7 @@ class MemberReportsTest {
                 Optional.empty(),
                 Optional.empty(),
                 plan.cells(),
+                List.of(),
                 AccessOutcome.FINE,
                 RegionOutcome.FINE);
         pool.setStatus(PoolStatusOf.compute(observed, plan, outcome, false, Instant.EPOCH));

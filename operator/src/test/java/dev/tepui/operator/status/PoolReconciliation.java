@@ -31,6 +31,7 @@ record PoolReconciliation(ObservedPool observed, Instant now) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 AccessOutcome.FINE,
                 RegionOutcome.FINE);
         return PoolStatusOf.compute(observed, plan(), outcome, false, now);

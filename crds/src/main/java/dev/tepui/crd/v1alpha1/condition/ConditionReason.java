@@ -106,6 +106,13 @@ public enum ConditionReason {
     PREDECESSOR_ACTIVE("PredecessorActive"),
     /** The table existed before, so it is not created empty; the message lists the choices. */
     HELD_FOR_RECOVERY("HeldForRecovery"),
+    /**
+     * The table was created empty before the pool found a predecessor that had it. It serves without the predecessor's
+     * items.
+     */
+    CREATED_BEFORE_RECOVERY("CreatedBeforeRecovery"),
+    /** A table that was created before its recovery has been written to, so it is not restored automatically. */
+    WRITTEN_BEFORE_RECOVERY("WrittenBeforeRecovery"),
     /** The configuration of another region's peer is incomplete; the message names what is missing. */
     PEER_INCOMPLETE("PeerIncomplete"),
     /**

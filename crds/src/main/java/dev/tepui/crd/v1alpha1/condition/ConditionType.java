@@ -34,8 +34,8 @@ public enum ConditionType {
     /** False while backups in the object store need an encryption key that the pool lacks; absent otherwise. */
     BACKUPS_READABLE("BackupsReadable"),
     /**
-     * False while the pool holds back tables of a predecessor, or does not know yet whether it has one; absent
-     * otherwise.
+     * False while the pool holds back tables of a predecessor, or does not know yet whether it has one, and while a
+     * table serves without the items that it had there; absent otherwise.
      */
     TABLES_RECOVERED("TablesRecovered"),
     /** Whether traffic is encrypted and certificates are valid; absent if the pool's spec does not enable TLS. */

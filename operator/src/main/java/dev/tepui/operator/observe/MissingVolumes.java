@@ -1,6 +1,5 @@
-package dev.tepui.operator.status;
+package dev.tepui.operator.observe;
 
-import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Map;
@@ -8,11 +7,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Describes the PVCs that are not bound to a volume yet, grouped by storage class. */
-final class MissingVolumes {
+public final class MissingVolumes {
     private MissingVolumes() {}
 
     /** A sentence for each storage class. */
-    static List<String> of(ObservedPool observed) {
+    public static List<String> of(ObservedPool observed) {
         Map<String, List<String>> byClass = observed.claims().values().stream()
                 .filter(claim -> claim.getStatus() != null
                         && "Pending".equals(claim.getStatus().getPhase()))

@@ -1,0 +1,59 @@
+package dev.tepui.crd.volume;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Map;
+
+/** The labels and annotations with which the operator marks each member's PVC and PersistentVolume. */
+public final class VolumeLabels {
+    public static final String POOL = "tepui.dev/pool";
+    public static final String ZONE = "tepui.dev/zone";
+    public static final String POOL_ID = "tepui.dev/pool-id";
+
+    /** The name of the member's pod. */
+    public static final String MEMBER = "tepui.dev/member";
+
+    /** Counts the volumes of a member, from 1. */
+    public static final String GENERATION = "tepui.dev/generation";
+
+    /** A {@link State}. */
+    public static final String STATE = "tepui.dev/volume-state";
+
+    /** An annotation with the size that the PVC requests. */
+    public static final String REQUESTED_SIZE = "tepui.dev/requested-size";
+
+    /** An annotation with a {@link PoolRecord}, on the volumes of the first cell. */
+    public static final String RECORD = "tepui.dev/pool-record";
+
+    /** Whether the pool needs a volume. The names are the values of the label. */
+    public enum State {
+        /** Its member has not been ready yet, but may hold replicas. */
+        Joining,
+        /** Its member holds replicas. */
+        InUse,
+        /** Its member has left the pool, or has another volume. */
+        Superseded
+    }
+
+    private VolumeLabels() {}
+
+    /** Returns the value of a label, or null. */
+    public static String get(HasMetadata volume, String label) {
+        Map<String, String> labels = volume.getMetadata().getLabels();
+        return labels == null ? null : labels.get(label);
+    }
+
+    public static boolean hasState(HasMetadata volume, State state) {
+        return state.name().equals(get(volume, STATE));
+    }
+
+    /** Returns 0 if the label is absent or no number. */
+    public static int generation(HasMetadata volume) {
+        String value = get(volume, GENERATION);
+        return value != null && value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : 0;
+    }
+
+    /** The name of the PVC of a member's pod. */
+    public static String claimOf(String pod) {
+        return "data-" + pod;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.tepui.operator.apply;
+
+import dev.tepui.operator.observe.PersistentVolumes;
+import dev.tepui.operator.plan.VolumeMark;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import org.jboss.logging.Logger;
+
+/** Writes {@link VolumeMark}s. The next reconciliation repeats a mark whose PVC has changed. */
+record VolumeMarker(KubernetesClient client) {
+    private static final Logger LOG = Logger.getLogger(VolumeMarker.class);
+
+    /** A policy that rejects the labels must not stop the pool's other changes. */
+    void write(VolumeMark mark) {
+        PersistentVolumeClaim claim = mark.claim();
+        PoolApplier.writeUnlessRejected(claim, () -> {
+                    Resource<PersistentVolumeClaim> live = client.persistentVolumeClaims()
+                            .inNamespace(claim.getMetadata().getNamespace())
+                            .withName(claim.getMetadata().getName());
+                    PersistentVolumeClaim found = live.get();
+                    // A PVC from a lagging cache may name a volume that the member no longer has.
+                    if (found != null
+                            && found.getMetadata()
+                                    .getResourceVersion()
+                                    .equals(claim.getMetadata().getResourceVersion())) {
+                        patch(
+                                live,
+                                mark.ofClaim(PersistentVolumes.ifPermitted(() -> markVolumes(mark))
+                                        .orElse(List.of())));
+                    }
+                })
+                .ifPresent(rejection -> LOG.warnf("cannot label a volume reason=%s", rejection));
+    }
+
+    private List<VolumeMark.Patch> markVolumes(VolumeMark mark) {
+        List<VolumeMark.Patch> patches = mark.ofVolumes(
+                client.persistentVolumes().withLabels(mark.selector()).list().getItems());
+        patches.forEach(patch -> patch(client.persistentVolumes().withName(patch.name()), patch));
+        return patches;
+    }
+
+    private void patch(Resource<?> object, VolumeMark.Patch patch) {
+        Map<String, Object> metadata = Map.of("labels", patch.labels(), "annotations", patch.annotations());
+        try {
+            object.patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            LOG.debugf("skipping the labels of a deleted volume name=%s", patch.name());
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.tepui.operator.metrics;
+
+import dev.tepui.crd.v1alpha1.StoragePool;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A gauge with one series per pool, so that an alert can name a pool that has no running member. Thread-safe. */
+final class PoolGauge {
+    private final MultiGauge gauge;
+    private final Function<StoragePool, Optional<Long>> measure;
+    private volatile Map<Tags, Long> values = Map.of();
+
+    /** @param measure returns nothing for a pool that has no series */
+    PoolGauge(MultiGauge gauge, Function<StoragePool, Optional<Long>> measure) {
+        this.gauge = gauge;
+        this.measure = measure;
+    }
+
+    /** Adds and removes series. Existing series stay registered, so no scrape misses them. */
+    synchronized void refresh(List<StoragePool> pools) {
+        Map<Tags, Long> next = new HashMap<>();
+        pools.forEach(pool -> measure.apply(pool).ifPresent(value -> next.put(tags(pool), value)));
+        values = next;
+        gauge.register(next.keySet().stream()
+                .<MultiGauge.Row<?>>map(
+                        tags -> MultiGauge.Row.of(tags, () -> values.getOrDefault(tags, next.get(tags))))
+                .toList());
+    }
+
+    /** Prometheus sets the label "namespace" to the namespace of the operator. */
+    private static Tags tags(StoragePool pool) {
+        return Tags.of(
+                "pool_namespace",
+                pool.getMetadata().getNamespace(),
+                "pool",
+                pool.getMetadata().getName());
+    }
+}

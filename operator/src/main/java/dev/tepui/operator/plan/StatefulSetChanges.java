@@ -1,0 +1,91 @@
+package dev.tepui.operator.plan;
+
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.plan.MemberChangePlan.Discard;
+import dev.tepui.operator.plan.MemberChangePlan.Recreate;
+import dev.tepui.operator.plan.MemberChangePlan.Remove;
+import dev.tepui.operator.plan.MemberChangePlan.Step;
+import dev.tepui.operator.plan.MemberChangePlan.Stop;
+import dev.tepui.operator.plan.MemberChangePlan.Wait;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Decides the steps of a change that delete a StatefulSet or a PVC. Pure. */
+record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quantity volumeSize) {
+    /**
+     * The garbage collector orphans only the pods that it knows as dependents, and deletes the others. It must
+     * therefore have seen a StatefulSet adopt its pods before that is deleted again.
+     */
+    private static final Duration ADOPTION = Duration.ofSeconds(15);
+
+    /** A step with the sentence that describes it. */
+    record Next(Step step, String message) {}
+
+    /** The next step that removes a StatefulSet whose members have left the pool; empty if there is none. */
+    Optional<Next> removeSurplus() {
+        PoolShape shape = PoolShape.of(observed.pool());
+        SortedMap<String, StatefulSet> surplus = new TreeMap<>(observed.statefulSets());
+        shape.zones().forEach(zone -> surplus.remove(shape.names().statefulSet(zone.name())));
+        return surplus.values().stream().findFirst().map(set -> remove(set, shape));
+    }
+
+    private Next remove(StatefulSet set, PoolShape shape) {
+        if (!new ChangeSafety(observed).areOnlyVoters(shape.members())) {
+            return new Next(new Wait(), MemberChangePlanner.AWAITING_LEADERS);
+        }
+        String name = set.getMetadata().getName();
+        String message = "Removing the StatefulSet " + name + ".";
+        if (set.getSpec().getReplicas() > 0) {
+            return new Next(new Stop(set), message);
+        }
+        List<String> pods =
+                shape.podsOf(name).stream().filter(observed.pods()::containsKey).toList();
+        List<String> stuck = obstacles.stuckPods(pods);
+        // The controller applies spec.storage.whenScaled when it observes the StatefulSet.
+        return stuck.size() == pods.size() && isObserved(set)
+                ? new Next(new Remove(set, stuck), message)
+                : new Next(
+                        new Wait(),
+                        pods.isEmpty() ? message : message + " Waiting for " + NameList.of(pods) + " to stop.");
+    }
+
+    /** The next step that gives a member a new PVC. */
+    Next discard(Member member) {
+        StatefulSet set =
+                observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
+        if (set == null) {
+            return new Next(new Wait(), "Waiting for the StatefulSet of " + member.pod() + ".");
+        }
+        boolean hasSize = set.getSpec().getVolumeClaimTemplates().stream()
+                .allMatch(template -> VolumeSizePlan.requested(template).compareTo(volumeSize) == 0);
+        return hasSize && new VolumeGoal(observed).providesClass(set) && !set.isMarkedForDeletion()
+                ? new Next(
+                        new Discard(member, observed.claims().get(member.claim())),
+                        "Deleting the PVC " + member.claim() + "." + obstacles.troubles())
+                : recreate(set);
+    }
+
+    /** The next step that gives a StatefulSet the present volume claim template. */
+    Next recreate(StatefulSet set) {
+        String created = set.getMetadata().getCreationTimestamp();
+        boolean hasAdopted = isObserved(set)
+                && (created == null || !Instant.parse(created).plus(ADOPTION).isAfter(obstacles.now()));
+        return new Next(
+                hasAdopted && !set.isMarkedForDeletion() ? new Recreate(set) : new Wait(),
+                "Updating the volume claim template of " + set.getMetadata().getName() + ".");
+    }
+
+    private static boolean isObserved(StatefulSet set) {
+        return new ZoneRollout(set, Optional.of(set), Set.of()).isObserved();
+    }
+}

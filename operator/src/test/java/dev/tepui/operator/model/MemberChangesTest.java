@@ -1,0 +1,243 @@
+package dev.tepui.operator.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tepui.crd.v1alpha1.PoolMembership;
+import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
+import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.operator.naming.Annotations;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class MemberChangesTest {
+    private final ModelCluster cluster = new ModelCluster(1);
+
+    private PoolMembership membership() {
+        return cluster.pool.getStatus().getMembership();
+    }
+
+    private void assertVolumes(String className) {
+        cluster.converge();
+        assertThat(cluster.classes()).containsExactly(className);
+        assertThat(cluster.volumes.claims).doesNotContainKey("data-" + ModelCluster.STAND_IN);
+    }
+
+    @Test
+    void shouldAddAndExchangeZones() {
+        cluster.start("a", 2, null);
+
+        for (String zones : List.of("abc", "abx", "bax", "abxyz")) {
+            cluster.setZones(zones);
+            cluster.converge();
+        }
+
+        assertThat(cluster.volumes.claims.get("data-default-c-1").getMetadata().getLabels())
+                .as("a retained volume")
+                .containsEntry(VolumeLabels.STATE, "Superseded");
+    }
+
+    @Test
+    void shouldRemoveZonesOnlyAfterTheConfirmationOfThatNumber() {
+        cluster.start("abc", 1, null).setZones("b");
+        cluster.annotate(Annotations.CONFIRM_COPIES, "3");
+        cluster.run(20);
+        assertThat(cluster.activity()).contains("ChangeBlocked", "from 3 to 1", "tepui.dev/confirm-copies=1");
+
+        cluster.annotate(Annotations.CONFIRM_COPIES, "1");
+        cluster.converge();
+    }
+
+    @Test
+    void shouldReplaceAMemberOnceForEachEntry() {
+        cluster.start("abc", 2, null);
+
+        for (String entry : List.of("default-b-1", "default-b-1", "default-b-1@again")) {
+            cluster.annotate(Annotations.REPLACE_MEMBERS, entry);
+            cluster.converge();
+            assertThat(membership().requests()).singleElement().matches(PoolMembership.Request::finished);
+        }
+
+        assertThat(cluster.checks.discarded).containsExactly("default-b-1", "default-b-1");
+        assertThat(cluster.checks.fewestCopies).isEqualTo(3);
+        assertThat(cluster.volumes.volumes.values())
+                .filteredOn(volume -> "default-b-1".equals(VolumeLabels.get(volume, VolumeLabels.MEMBER)))
+                .map(volume -> VolumeLabels.generation(volume) + " " + VolumeLabels.get(volume, VolumeLabels.STATE))
+                .containsExactlyInAnyOrder("1 Superseded", "2 Superseded", "3 InUse");
+    }
+
+    @Test
+    void shouldReportThePhasesAndEventsOfAReplacement() {
+        cluster.start("abc", 1, null).annotate(Annotations.REPLACE_MEMBERS, "default-c-0");
+        Set<Phase> phases = new LinkedHashSet<>();
+
+        do {
+            cluster.tick();
+        } while (phases.add(membership().phase()) || membership().phase() != null);
+
+        assertThat(phases)
+                .containsExactly(
+                        Phase.Starting, Phase.Moving, Phase.ReplacingVolume, Phase.Returning, Phase.Finishing, null);
+        assertThat(cluster.differenceFromSpec(true)).isEmpty();
+        assertThat(cluster.operator.events)
+                .filteredOn(reason -> reason.startsWith("Change"))
+                .containsExactly("ChangeStarted", "ChangeFinished");
+    }
+
+    @Test
+    void shouldReportAnEntryThatIsNoMember() {
+        cluster.start("a", 1, null).annotate(Annotations.REPLACE_MEMBERS, "default-x-0");
+
+        cluster.runUntilReported("not members of this pool: default-x-0");
+    }
+
+    @Test
+    void shouldChangeTheClassAndTheSizeWithAllCopies() {
+        cluster.start("abc", 2, null).setStorage("fast", "5Gi");
+
+        assertVolumes("fast");
+
+        assertThat(cluster.checks.discarded).hasSize(6);
+        assertThat(cluster.checks.fewestCopies).isEqualTo(3);
+    }
+
+    @Test
+    void shouldNotReportTheExpansionOfVolumesThatAreReplaced() {
+        cluster.volumes.expands = false;
+        cluster.start("abc", 1, null).setStorage("fast", "20Gi");
+
+        assertVolumes("fast");
+
+        assertThat(cluster.operator.events).doesNotContain("ExpansionRefused");
+    }
+
+    @Test
+    void shouldKeepTheSizeIfTheDataDoesNotFit() {
+        cluster.members.usedBytes = 9L << 29;
+        cluster.start("abc", 1, null).setStorage("fast", "5Gi");
+
+        cluster.runUntilReported("cannot shrink to 5Gi");
+
+        assertThat(cluster.classes()).containsExactly("fast");
+        assertThat(cluster.volumes.claims.values()).map(ModelVolumes::size).containsOnly(new Quantity("10Gi"));
+    }
+
+    @Test
+    void shouldKeepVolumesThatDifferedBeforeTheUpgrade() {
+        cluster.start("abc", 1, "fast").pool.getStatus().setMembership(null);
+        cluster.volumes
+                .claims
+                .values()
+                .forEach(claim -> claim.getMetadata().getAnnotations().clear());
+        cluster.volumes.claims.get("data-default-a-0").getSpec().setStorageClassName(ModelVolumes.DEFAULT_CLASS);
+        cluster.setStorage("fast", "5Gi");
+
+        cluster.operator.reconcile();
+        cluster.operator.reconcile();
+
+        assertThat(membership().phase()).isNull();
+    }
+
+    @Test
+    void shouldReplaceTheMembersOfADeadNodeFirst() {
+        cluster.start("abc", 2, null).loseZone("c");
+        cluster.annotate(Annotations.REPLACE_MEMBERS, "default-a-0");
+        cluster.run(20);
+        assertThat(cluster.activity()).contains("Waiting for default-c-0", "to be ready");
+
+        cluster.annotate(Annotations.REPLACE_MEMBERS, "default-a-0, default-c-0,default-c-1");
+        cluster.run(2);
+        assertThat(membership().replacing()).isEqualTo("default-c-0");
+        cluster.workloads.deadZones.clear();
+        cluster.converge();
+
+        assertThat(cluster.checks.discarded).containsExactlyInAnyOrder("default-c-0", "default-c-1", "default-a-0");
+    }
+
+    @Test
+    void shouldReplaceAnUnavailableMemberBeforeItsZoneBecomesTheOnlyOne() {
+        cluster.start("abc", 1, null).loseZone("b");
+        cluster.annotate(Annotations.REPLACE_MEMBERS, "default-b-0");
+        cluster.annotate(Annotations.CONFIRM_COPIES, "1");
+        cluster.setZones("b");
+
+        cluster.tick();
+
+        assertThat(membership().replacing()).isEqualTo("default-b-0");
+    }
+
+    @Test
+    void shouldTryAStandInFirstIfItCannotReadTheClass() {
+        cluster.mayReadClasses = false;
+        cluster.workloads.withoutRoom.add(ModelCluster.STAND_IN);
+        cluster.start("abc", 1, null).annotate(Annotations.CONFIRM_COPIES, "2");
+
+        cluster.setStorage("fast", "10Gi");
+
+        cluster.runUntilReported(ModelCluster.STAND_IN);
+        assertVolumes("fast");
+    }
+
+    @Test
+    void shouldReplaceWithoutAStandInOnlyAfterTheConfirmation() {
+        cluster.workloads.withoutRoom.add(ModelCluster.STAND_IN);
+        cluster.start("abc", 1, null).setStorage("fast", "10Gi");
+        cluster.runUntilReported("no room for it, and you accept 2 copies");
+        assertThat(cluster.checks.discarded).isEmpty();
+        assertThat(cluster.operator.budget.getSpec())
+                .as("a pending stand-in must not block evictions")
+                .satisfies(budget -> {
+                    assertThat(budget.getMinAvailable().getIntVal()).isEqualTo(2);
+                    assertThat(budget.getSelector()
+                                    .getMatchExpressions()
+                                    .getFirst()
+                                    .getValues())
+                            .containsExactly(ModelCluster.STAND_IN);
+                });
+
+        cluster.annotate(Annotations.CONFIRM_COPIES, "2");
+        cluster.tick();
+        cluster.runUntil("the change has ended", cluster::looksSettled);
+
+        assertThat(cluster.differenceFromSpec(true)).isEmpty();
+        assertThat(cluster.checks.fewestCopies).isEqualTo(2);
+    }
+
+    @Test
+    void shouldWaitForTheUpgradeOfAllMembers() {
+        cluster.members.poolVersion = 13;
+        cluster.start("abc", 1, null).setZones("abx");
+
+        cluster.run(10);
+
+        assertThat(cluster.activity()).contains("upgraded");
+        assertThat(cluster.workloads.sets).hasSize(3);
+    }
+
+    @Test
+    void shouldRevertTheChangeOfASingleMemberAfterAnyStep() {
+        for (int ticks = 1; ticks < 40; ticks += 2) {
+            ModelCluster single = new ModelCluster(ticks).start("a", 1, ModelVolumes.DEFAULT_CLASS);
+            single.setStorage("fast", "5Gi");
+            single.run(ticks);
+
+            single.setStorage(ModelVolumes.DEFAULT_CLASS, "10Gi");
+            single.converge();
+
+            assertThat(single.checks.fewestCopies).isPositive();
+        }
+    }
+
+    @Test
+    void shouldFinishAChangeOfWhichTheStatusHasNoRecord() {
+        cluster.start("abc", 1, null).setZones("abx");
+        cluster.runUntilReported("Moving the replicas");
+
+        cluster.pool.getStatus().setMembership(null);
+        cluster.setZones("abc");
+
+        cluster.converge();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.tepui.operator.model;
+
+import dev.tepui.operator.naming.Annotations;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What must hold at all times in a {@link ModelCluster}. */
+final class ModelChecks {
+    static final String FAULT = "a fault";
+    static final String GARBAGE_COLLECTOR = "the garbage collector";
+    static final String ROLLOUT = "a rollout";
+
+    /** A step that the operator has released cannot be withdrawn when a member fails just afterwards. */
+    private static final Duration REACTION = ModelCluster.TICK.multipliedBy(8);
+
+    /** The pods whose PVCs have been deleted, in order. */
+    final List<String> discarded = new ArrayList<>();
+
+    /** The fewest copies that the deletion of a PVC has left. */
+    int fewestCopies = Integer.MAX_VALUE;
+
+    /** The fewest voters that a group had when a rollout restarted one. */
+    int fewestVotersInRollout = Integer.MAX_VALUE;
+
+    Instant lastFault = Instant.EPOCH;
+    private final ModelCluster cluster;
+
+    ModelChecks(ModelCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void beforeStop(ModelPod pod, String actor) {
+        ModelMembers members = cluster.members;
+        for (int group = 0; group < members.groups.size() && !FAULT.equals(actor); group++) {
+            List<String> up = members.upVoters(group);
+            int voters = members.groups.get(group).size();
+            if (!up.contains(pod.name + ModelCluster.DOMAIN)) {
+                continue;
+            }
+            require(!GARBAGE_COLLECTOR.equals(actor), "the garbage collector has deleted the member " + pod.name);
+            if (ROLLOUT.equals(actor)) {
+                fewestVotersInRollout = Math.min(fewestVotersInRollout, voters);
+            }
+            require(
+                    2 * (up.size() - 1) > voters || ROLLOUT.equals(actor) && voters < 3 || followsFault(),
+                    actor + " has stopped " + pod.name + ", which the quorum needs");
+        }
+    }
+
+    private boolean followsFault() {
+        return cluster.now().isBefore(lastFault.plus(REACTION));
+    }
+
+    void beforeDeletion(PersistentVolumeClaim claim) {
+        String pod = claim.getMetadata().getName().substring("data-".length());
+        String volume = claim.getSpec().getVolumeName();
+        StatefulSet set = cluster.workloads.sets.get(pod.substring(0, pod.lastIndexOf('-')));
+        if (volume == null || set.getSpec().getReplicas() == 0) {
+            require(
+                    !cluster.members.holdsReplica(volume),
+                    "the PVC of the voter " + pod + " was deleted with its zone");
+            return;
+        }
+        discarded.add(pod);
+        int cell = Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
+        if (cell < cluster.members.groups.size()) {
+            int copies = (int) cluster.members.groups.get(cell).values().stream()
+                    .filter(other -> !other.equals(volume) && cluster.isBound(other))
+                    .count();
+            fewestCopies = Math.min(fewestCopies, copies);
+        }
+        if (cluster.members.holdsReplica(volume)) {
+            require(
+                    cluster.annotation(Annotations.CONFIRM_COPIES) != null,
+                    "a copy on " + pod + " was deleted unconfirmed");
+            String className =
+                    set.getSpec().getVolumeClaimTemplates().getFirst().getSpec().getStorageClassName();
+            require(
+                    !ModelCluster.MISTYPED_CLASS.equals(className),
+                    "the copy on " + pod + " was deleted for a class that does not exist");
+        }
+    }
+
+    /** Checks a status that the operator has just written. */
+    void afterReconciliation() {
+        // After a fault, the status may report a member that is being rebuilt as degraded.
+        if (cluster.looksSettled()) {
+            cluster.differenceFromSpec(false)
+                    .filter(difference -> !(difference.endsWith("no replica")
+                            && cluster.isDegraded()
+                            && lastFault.isAfter(Instant.EPOCH)))
+                    .ifPresent(difference -> require(false, "the pool is settled, but " + difference));
+        }
+        for (PersistentVolume volume : cluster.volumes.volumes.values()) {
+            boolean isSuperseded =
+                    "Superseded".equals(volume.getMetadata().getLabels().get("tepui.dev/volume-state"));
+            require(
+                    !isSuperseded
+                            || !cluster.members.holdsReplica(
+                                    volume.getMetadata().getName())
+                            || cluster.hasConfirmed,
+                    "a superseded volume holds a replica");
+        }
+    }
+
+    private void require(boolean holds, String failure) {
+        if (!holds) {
+            throw cluster.failure(failure);
+        }
+    }
+}

@@ -1,0 +1,329 @@
+package dev.tepui.operator.model;
+
+import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolStorageStatus;
+import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import dev.tepui.operator.desired.DesiredPool;
+import dev.tepui.operator.desired.DesiredTls;
+import dev.tepui.operator.desired.NodeDefaults;
+import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.DataVolume;
+import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
+import dev.tepui.operator.observe.VolumeSupply;
+import dev.tepui.operator.plan.BootstrapPlan;
+import dev.tepui.operator.plan.MemberChangePlan;
+import dev.tepui.operator.plan.PoolHold;
+import dev.tepui.operator.plan.PoolPlan;
+import dev.tepui.operator.plan.VolumeMark;
+import dev.tepui.operator.status.AccessOutcome;
+import dev.tepui.operator.status.PoolOutcome;
+import dev.tepui.operator.status.PoolStatusOf;
+import dev.tepui.operator.status.RegionOutcome;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Runs the operator's decisions against the model, with the preconditions of its writes. Its caches lag, and it may be
+ * killed between any two kinds of writes.
+ */
+final class ModelOperator {
+    private static final NodeDefaults DEFAULTS =
+            new NodeDefaults("image", List.of(), "http://operator", "https://operator");
+    private static final PoolNames NAMES = new PoolNames(ModelCluster.NAMESPACE, "default");
+
+    /** The reasons of the events that it has recorded. */
+    final List<String> events = new ArrayList<>();
+
+    /** Null while the pool has none. */
+    PodDisruptionBudget budget;
+
+    private final ModelCluster cluster;
+    private final ModelWorkloads workloads;
+    private final ModelVolumes volumes;
+    private SortedMap<String, StatefulSet> cachedSets = new TreeMap<>();
+    private SortedMap<String, PersistentVolumeClaim> cachedClaims = new TreeMap<>();
+    private final Map<List<Object>, DesiredPool> desiredByInput = new HashMap<>();
+    private int setsAge;
+    private int claimsAge;
+
+    ModelOperator(ModelCluster cluster) {
+        this.cluster = cluster;
+        workloads = cluster.workloads;
+        volumes = cluster.volumes;
+    }
+
+    /** A new process fills its caches first. */
+    void restart() {
+        cachedSets = new TreeMap<>(workloads.sets);
+        cachedClaims = new TreeMap<>(volumes.claims);
+    }
+
+    /** Returns whether it has written the status. */
+    boolean reconcile() {
+        if (++setsAge > 2 || cluster.happens(60)) {
+            cachedSets = new TreeMap<>(workloads.sets);
+            setsAge = 0;
+        }
+        if (++claimsAge > 2 || cluster.happens(60)) {
+            cachedClaims = new TreeMap<>(volumes.claims);
+            claimsAge = 0;
+        }
+        StoragePool pool = cluster.pool;
+        if (!Member.areBootstrapped(pool) && tryHold(pool)) {
+            return true;
+        }
+        ObservedPool observed = observe(pool);
+        PoolPlan plan = PoolPlan.of(observed, desired(pool), cluster.now(), Duration.ofMinutes(5));
+        plan.marks().forEach(this::mark);
+        List<String> rejected = isKilled() ? null : apply(plan.apply());
+        if (rejected == null || isKilled()) {
+            return false;
+        }
+        PoolOutcome outcome = perform(plan, rejected);
+        // Volumes that were expanded without a record in the status stay larger than a reverted spec.
+        if (plan.volumes().expand().isEmpty() && isKilled()) {
+            return false;
+        }
+        write(PoolStatusOf.compute(observed, plan, outcome, false, cluster.now()));
+        return true;
+    }
+
+    private boolean isKilled() {
+        return cluster.hasFaults && cluster.happens(2);
+    }
+
+    private void write(StoragePoolStatus status) {
+        PoolStatusOf.notices(cluster.pool, status).forEach(notice -> events.add(notice.reason()));
+        cluster.pool.setStatus(status);
+    }
+
+    private boolean tryHold(StoragePool pool) {
+        List<DataVolume> found = DataVolume.among(
+                NAMES,
+                Instant.parse(pool.getMetadata().getCreationTimestamp()),
+                List.copyOf(volumes.claims.values()),
+                volumes.volumes.values().stream()
+                        .filter(volume -> volume.getSpec().getClaimRef() != null)
+                        .toList());
+        Optional<StoragePoolStatus> status = PoolHold.of(pool, found)
+                .map(message -> PoolStatusOf.held(pool, message, cluster.now()))
+                .or(() -> PoolHold.interruptedChange(pool, found)
+                        .map(change -> PoolStatusOf.resumed(pool, change, cluster.now())));
+        status.ifPresent(this::write);
+        return status.isPresent();
+    }
+
+    private ObservedPool observe(StoragePool pool) {
+        Map<String, NodeResponse<NodeStatus>> responses = new LinkedHashMap<>();
+        Map<String, PersistentVolumeClaim> former = new TreeMap<>(cachedClaims);
+        Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
+        for (Member member : Member.of(pool)) {
+            responses.put(member.host(), cluster.members.status(member));
+            Optional.ofNullable(former.remove(member.claim())).ifPresent(claim -> claims.put(member.claim(), claim));
+        }
+        Map<String, MemberPod> pods = new TreeMap<>();
+        workloads.pods.values().stream()
+                .filter(pod -> claims.containsKey(pod.claim()) || cachedSets.containsKey(pod.statefulSet()))
+                .forEach(pod -> pods.put(pod.name, pod.observed()));
+        PoolVolumes others = new PoolVolumes(List.copyOf(former.values()), supply(PoolShape.storageClass(pool)));
+        return new ObservedPool(
+                pool,
+                new TreeMap<>(cachedSets),
+                claims,
+                true,
+                Optional.empty(),
+                responses,
+                List.of(),
+                pods,
+                others,
+                List.of());
+    }
+
+    private VolumeSupply supply(String className) {
+        if (className == null || !cluster.mayReadClasses) {
+            return VolumeSupply.UNKNOWN;
+        }
+        return ModelVolumes.DYNAMIC_CLASSES.contains(className)
+                ? VolumeSupply.DYNAMIC
+                : new VolumeSupply(
+                        ModelVolumes.STATIC_CLASS.equals(className),
+                        (int) volumes.available(className, null).count(),
+                        true);
+    }
+
+    /** Building the objects is slow, so they are reused, and their pods keep only the fields that matter here. */
+    private DesiredPool desired(StoragePool pool) {
+        List<Object> input = Arrays.asList(
+                pool.getMetadata().getUid() + pool.getMetadata().getGeneration(),
+                PoolShape.of(pool),
+                PoolShape.storageClass(pool),
+                Optional.ofNullable(pool.getStatus())
+                        .map(StoragePoolStatus::getStorage)
+                        .map(PoolStorageStatus::size),
+                cachedSets.values().stream()
+                        .map(set -> set.getMetadata().getUid())
+                        .toList(),
+                Math.max(
+                        Member.of(pool).size(),
+                        cachedSets.values().stream()
+                                .mapToInt(set -> Objects.requireNonNullElse(
+                                        set.getStatus().getReplicas(), 0))
+                                .sum()));
+        return desiredByInput.computeIfAbsent(input, absent -> {
+            DesiredPool all = DesiredPool.of(pool, DEFAULTS, DesiredTls.NONE, cachedSets);
+            all.statefulSets().forEach(ModelOperator::shortenPods);
+            return all;
+        });
+    }
+
+    private static void shortenPods(StatefulSet set) {
+        PodSpec full = set.getSpec().getTemplate().getSpec();
+        set.getSpec()
+                .getTemplate()
+                .setSpec(new PodSpecBuilder()
+                        .withNodeName(set.getMetadata().getLabels().get(Labels.ZONE))
+                        .withNewAffinity()
+                        .withNewPodAntiAffinity()
+                        .endPodAntiAffinity()
+                        .endAffinity()
+                        .addNewContainer()
+                        .withResources(full.getContainers().getFirst().getResources())
+                        .endContainer()
+                        .build());
+    }
+
+    private void mark(VolumeMark mark) {
+        if (volumes.isCurrent(mark.claim())) {
+            List<VolumeMark.Patch> patches = mark.ofVolumes(volumes.volumes.values().stream()
+                    .filter(volume -> volume.getMetadata()
+                            .getLabels()
+                            .entrySet()
+                            .containsAll(mark.selector().entrySet()))
+                    .toList());
+            patches.forEach(patch ->
+                    ModelVolumes.label(volumes.volumes.get(patch.name()), patch.labels(), patch.annotations()));
+            VolumeMark.Patch own = mark.ofClaim(patches);
+            volumes.labelClaim(own.name(), own.labels(), own.annotations());
+        }
+    }
+
+    /** Returns the names of the objects that the API server has rejected. */
+    private List<String> apply(List<HasMetadata> objects) {
+        List<String> rejected = new ArrayList<>();
+        for (HasMetadata object : objects) {
+            String name = object.getMetadata().getName();
+            if (object instanceof PodDisruptionBudget wanted) {
+                budget = wanted;
+            } else if (object instanceof StatefulSet wanted && mustWrite(wanted, cachedSets.get(name))) {
+                if (workloads.tryApply(wanted)) {
+                    // The SDK caches the response to a write.
+                    cachedSets.put(name, workloads.sets.get(name));
+                } else {
+                    rejected.add(name);
+                }
+            }
+        }
+        return rejected;
+    }
+
+    private boolean mustWrite(StatefulSet wanted, StatefulSet cachedOrNull) {
+        if (cachedOrNull == null) {
+            return true;
+        }
+        boolean matches = wanted.getSpec().equals(cachedOrNull.getSpec())
+                && wanted.getMetadata()
+                        .getAnnotations()
+                        .equals(cachedOrNull.getMetadata().getAnnotations());
+        StatefulSet live = workloads.sets.get(wanted.getMetadata().getName());
+        return !matches
+                && !cachedOrNull.isMarkedForDeletion()
+                && live != null
+                && live.getMetadata().getUid().equals(cachedOrNull.getMetadata().getUid());
+    }
+
+    private PoolOutcome perform(PoolPlan plan, List<String> rejected) {
+        plan.stalledPods().forEach(pod -> workloads.deletePod(pod.name(), ModelChecks.ROLLOUT));
+        plan.scaling().memberUpdate().ifPresent(cluster.members::setMembers);
+        perform(plan.change().step());
+        long unexpanded = plan.volumes().expand().stream()
+                .filter(patch -> !volumes.tryExpand(patch))
+                .count();
+        // The SDK caches the response to a write.
+        plan.volumes()
+                .expand()
+                .forEach(patch -> cachedClaims.compute(
+                        patch.getMetadata().getName(), (name, cached) -> volumes.claims.get(name)));
+        Optional<String> formed = Optional.empty();
+        if (plan.formation() instanceof BootstrapPlan.Form form) {
+            cluster.members.bootstrap(form.poolId(), Member.of(cluster.pool));
+            formed = Optional.of(form.poolId());
+        }
+        return new PoolOutcome(
+                formed,
+                List.of(),
+                rejected,
+                Optional.empty(),
+                unexpanded == 0 ? Optional.empty() : Optional.of("the class does not allow it"),
+                Optional.empty(),
+                List.of(),
+                AccessOutcome.FINE,
+                RegionOutcome.FINE);
+    }
+
+    private void perform(MemberChangePlan.Step step) {
+        switch (step) {
+            case MemberChangePlan.Move(var move) -> cluster.members.setMembers(move);
+            case MemberChangePlan.Recreate(var set)
+            when workloads.isCurrent(set) ->
+                workloads.deleteWithoutPods(set.getMetadata().getName());
+            case MemberChangePlan.Discard(var member, var claim)
+            when tryDelete(claim) && !isKilled() -> workloads.deletePod(member.pod(), "the operator");
+            case MemberChangePlan.Stop(var set)
+            when workloads.sets.containsKey(set.getMetadata().getName()) ->
+                workloads.tryApply(new StatefulSetBuilder(
+                                workloads.sets.get(set.getMetadata().getName()))
+                        .editSpec()
+                        .withReplicas(0)
+                        .endSpec()
+                        .build());
+            case MemberChangePlan.Remove remove
+            when cachedClaims.values().stream().filter(remove::includes).allMatch(this::tryDelete)
+                    && workloads.isCurrent(remove.statefulSet()) ->
+                workloads.sets.remove(remove.statefulSet().getMetadata().getName());
+            default -> {}
+        }
+    }
+
+    /** The deletion of an object that is gone succeeds. */
+    private boolean tryDelete(PersistentVolumeClaim cached) {
+        boolean isCurrent = volumes.isCurrent(cached);
+        if (isCurrent) {
+            cluster.deleteClaim(cached.getMetadata().getName());
+        }
+        return isCurrent || !volumes.claims.containsKey(cached.getMetadata().getName());
+    }
+}

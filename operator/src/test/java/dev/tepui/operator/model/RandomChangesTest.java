@@ -1,0 +1,21 @@
+package dev.tepui.operator.model;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** Runs a {@link RandomUser} against the model. {@code -Dseed} and {@code -Druns} select other histories. */
+class RandomChangesTest {
+    @Test
+    void shouldConvergeWithoutHarm() {
+        String first = System.getProperty("seed", "1");
+        long seed = "random".equals(first) ? new SplittableRandom().nextInt(Integer.MAX_VALUE) : Long.parseLong(first);
+
+        for (long end = seed + Integer.getInteger("runs", 60); seed < end; seed++) {
+            assertThatCode(new RandomUser(seed)::run)
+                    .as("-Dseed=%d -Druns=1", seed)
+                    .doesNotThrowAnyException();
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dev.tepui.operator.model;
+
+import dev.tepui.crd.v1alpha1.PoolStorage;
+import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.Member;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A user who makes random edits, mistakes and reverts, follows the advice of messages, and meets a disaster. */
+final class RandomUser {
+    private static final List<String> ZONES = List.of("a", "x", "abc", "abx", "bca", "xbc", "abcxy");
+    private static final List<String> CLASSES = Arrays.asList(
+            null, ModelVolumes.DEFAULT_CLASS, "fast", ModelVolumes.STATIC_CLASS, ModelCluster.MISTYPED_CLASS);
+    private static final Pattern COPIES = Pattern.compile(Annotations.CONFIRM_COPIES + "=([0-9])");
+    private static final Pattern EARLIER_ZONES = Pattern.compile("(?:volumes in|pool with) the zones ([a-z, ]+)[:.]");
+
+    private final ModelCluster cluster;
+    private final String firstZones;
+    private final String firstClass;
+    private int requests;
+
+    RandomUser(long seed) {
+        cluster = new ModelCluster(seed);
+        firstZones = cluster.happens(25) ? "a" : "abc";
+        firstClass = cluster.happens(50) ? null : ModelVolumes.DEFAULT_CLASS;
+        cluster.volumes.retains = cluster.happens(70);
+        cluster.mayReadClasses = cluster.happens(70);
+    }
+
+    void run() {
+        cluster.start(firstZones, cluster.happens(25) ? 2 : 1, firstClass);
+        if (cluster.happens(30)) {
+            cluster.edit(
+                    "whenScaled", spec -> spec.setStorage(new PoolStorage(null, firstClass, "Delete", null, null)));
+        }
+        IntStream.range(0, cluster.random.nextInt(4)).forEach(round -> addStaticVolumes());
+        cluster.hasFaults = true;
+        for (int edits = 1 + cluster.random.nextInt(5); edits > 0; edits--) {
+            act();
+            for (int ticks = cluster.random.nextInt(cluster.happens(50) ? 12 : 60); ticks > 0; ticks--) {
+                cluster.tick();
+                if (cluster.happens(20)) {
+                    followAdvice();
+                }
+            }
+        }
+        if (cluster.happens(60)) {
+            meetDisaster();
+        }
+        finish();
+    }
+
+    private void act() {
+        PoolStorage storage = cluster.pool.getSpec().getStorage();
+        switch (cluster.random.nextInt(11)) {
+            case 0, 1 -> cluster.setZones(any(ZONES));
+            case 2, 3, 4 -> cluster.setStorage(any(CLASSES), storage.size().toString());
+            case 5 ->
+                cluster.setStorage(
+                        cluster.happens(50) ? any(CLASSES) : storage.storageClassName(),
+                        any(List.of("5Gi", "10Gi", "20Gi")));
+            case 6 -> {
+                cluster.annotate(
+                        Annotations.REPLACE_MEMBERS,
+                        any(Member.of(cluster.pool)).pod() + "@" + requests++);
+                if (cluster.happens(30)) {
+                    cluster.workloads.withoutRoom.add(ModelCluster.STAND_IN);
+                }
+            }
+            case 7 -> revert();
+            case 8 -> cluster.edit("image", spec -> spec.setImage("image-" + cluster.random.nextInt(2)));
+            case 9 -> cluster.edit("cells", spec -> spec.setCells(3 - spec.getCells()));
+            default -> loseZone();
+        }
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(cluster.random.nextInt(choices.size()));
+    }
+
+    private void revert() {
+        cluster.setZones(firstZones);
+        cluster.setStorage(firstClass, "10Gi");
+        cluster.annotate(Annotations.REPLACE_MEMBERS, null);
+    }
+
+    private void loseZone() {
+        String zones = cluster.zones();
+        if (cluster.workloads.deadZones.isEmpty() && zones.length() == 3) {
+            String lost = any(List.of(zones.split("")));
+            cluster.loseZone(lost);
+            cluster.run(cluster.random.nextInt(10));
+            cluster.setZones(zones.replace(lost, "z"));
+        }
+    }
+
+    private void addStaticVolumes() {
+        Stream.of("a", "b", "c", "x", "y", "z")
+                .filter(zone -> cluster.happens(80))
+                .forEach(cluster.volumes::addStaticVolume);
+    }
+
+    private void followAdvice() {
+        Matcher copies = COPIES.matcher(cluster.activity());
+        if (copies.find() && !copies.group(1).equals(cluster.annotation(Annotations.CONFIRM_COPIES))) {
+
+            cluster.annotate(Annotations.CONFIRM_COPIES, copies.group(1));
+        }
+        Matcher zones = EARLIER_ZONES.matcher(cluster.activity());
+        if (zones.find() && !cluster.zones().equals(zones.group(1).replace(", ", ""))) {
+            cluster.setZones(zones.group(1).replace(", ", ""));
+        }
+    }
+
+    private void meetDisaster() {
+        switch (cluster.random.nextInt(cluster.volumes.retains ? 3 : 2)) {
+            case 0 -> cluster.loseStatus();
+            case 1 -> cluster.loseCrds();
+            default -> cluster.loseNamespace();
+        }
+        for (int ticks = 0; ticks < 20; ticks++) {
+            cluster.tick();
+            followAdvice();
+        }
+    }
+
+    /** Reverts the edits, or makes them possible. A node stays dead if the pool can do without it. */
+    private void finish() {
+        cluster.hasFaults = false;
+        String className = cluster.pool.getSpec().getStorage().storageClassName();
+        if (cluster.happens(60)) {
+            revert();
+        } else if (ModelCluster.MISTYPED_CLASS.equals(className)) {
+            cluster.setStorage(firstClass, "10Gi");
+        }
+        cluster.workloads.withoutRoom.clear();
+        cluster.runUntil("the pool converges", () -> {
+            followAdvice();
+            repairCluster();
+            return cluster.looksSettled() && cluster.differenceFromSpec(true).isEmpty();
+        });
+    }
+
+    private void repairCluster() {
+        String activity = cluster.activity();
+        if (activity.contains("Add volumes") || activity.contains("of storage class static")) {
+            addStaticVolumes();
+        }
+        if (activity.contains("not members of this pool")) {
+            cluster.annotate(Annotations.REPLACE_MEMBERS, null);
+        }
+        boolean needsNode = cluster.workloads.deadZones.stream().anyMatch(cluster.zones()::contains)
+                || !IntStream.range(0, cluster.members.groups.size()).allMatch(cluster.members::hasQuorum)
+                        && cluster.happens(5);
+        if (needsNode && !cluster.workloads.deadZones.isEmpty()) {
+            cluster.note("REPAIR the node is back");
+            cluster.workloads.deadZones.clear();
+        }
+        if (activity.contains("kubectl delete pod --force")) {
+            cluster.workloads.pods.values().removeIf(pod -> activity.contains(pod.name + " is still terminating"));
+        }
+    }
+}
