@@ -45,6 +45,10 @@ class RealPoolMistakesTest {
                         .isEqualTo("null".equals(name) ? "" : "local local local");
                 assertThat(pool.all("pods", "metadata.uid")).isEqualTo(pods);
             }
+            assertThat(cluster.run("kubectl logs --namespace tepui-system deployment/tepui-operator")
+                            .lines())
+                    .filteredOn(line -> line.contains("recreating a StatefulSet") && line.contains(pool.namespace()))
+                    .hasSize(6 * 3);
         });
     }
 

@@ -33,8 +33,9 @@ record MemberChangeApplier(NodeClient nodes, ObservedPool observed, Context<Stor
                 PoolApplier.logResult(access, "members", nodes.putMembers(access, members));
             }
             case MemberChangePlan.Recreate(var set) -> {
-                log("recreating a StatefulSet for its volume claim template", set);
-                PoolApplier.delete(set, DeletionPropagation.ORPHAN, client);
+                if (PoolApplier.delete(set, DeletionPropagation.ORPHAN, client)) {
+                    log("recreating a StatefulSet for its volume claim template", set);
+                }
             }
             case MemberChangePlan.Discard(var member, var claim) -> {
                 // The PVC is removed once its pod is gone.

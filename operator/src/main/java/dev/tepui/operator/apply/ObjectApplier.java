@@ -30,14 +30,17 @@ final class ObjectApplier {
     static <T extends HasMetadata> boolean apply(T desired, Context<?> context) {
         Optional<T> cached = cached(desired, context);
         if (cached.isPresent()) {
-            if (!cached.get().isMarkedForDeletion() && !matches(cached.get(), desired, context)) {
-                // The desired object may have parts of the cached one, which must not bring it back after a deletion.
-                tryWrite(
-                        desired, meta -> meta.withUid(cached.get().getMetadata().getUid()), context);
-            }
+            update(desired, cached.get(), context);
             return true;
         }
         return tryCreate(desired, context) || tryAdopt(desired, context);
+    }
+
+    /** Never creates an object. One that has parts of the observed one must not bring them back after a deletion. */
+    static <T extends HasMetadata> void update(T desired, T seen, Context<?> context) {
+        if (!seen.isMarkedForDeletion() && !matches(seen, desired, context)) {
+            tryWrite(desired, meta -> meta.withUid(seen.getMetadata().getUid()), context);
+        }
     }
 
     /**

@@ -103,7 +103,11 @@ public final class PoolApplier {
                 continue;
             }
             writeUnlessRejected(object, () -> {
-                        if (!ObjectApplier.apply(object, context)) {
+                        StatefulSet seen =
+                                observed.statefulSets().get(object.getMetadata().getName());
+                        if (object instanceof StatefulSet wanted && seen != null) {
+                            ObjectApplier.update(wanted, seen, context);
+                        } else if (!ObjectApplier.apply(object, context)) {
                             conflicts.add(describe(object));
                         }
                     })

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 /** Describes what a change of members waits for, and what a user can do about it. Pure. */
 record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Instant now) {
+    static final String AWAITING_LEADERS = "Waiting for the leaders of all groups to confirm their members.";
+
     /** The scheduler's reasons for a pod whose volume cannot be provided. */
     private static final Pattern ABOUT_VOLUMES = Pattern.compile("(?i)volume|storage");
 
@@ -77,6 +79,17 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
                         .map(sentence -> sentence.substring(sentence.indexOf(' ')))
                         .filter(ABOUT_VOLUMES.asPredicate())
                         .isPresent();
+    }
+
+    /** A sentence after a space, if a replacement is stuck in a zone that the user wants to remove. */
+    String leavingZone(PoolShape shape) {
+        return shape.replaced()
+                .filter(member ->
+                        !PoolShape.namesOf(observed.pool().getSpec().getZones()).contains(member.zone()))
+                .filter(member -> !observed.respondingHosts().contains(shape.standInHost()))
+                .map(member -> " The zone " + member.zone() + " can be removed only after this replacement. If the"
+                        + " zone is lost, give other nodes its labels.")
+                .orElse("");
     }
 
     /** Sentences about pods and volumes, each after a space. */

@@ -41,7 +41,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
 
     private Next remove(StatefulSet set, PoolShape shape) {
         if (!new ChangeSafety(observed).areOnlyVoters(shape.members())) {
-            return new Next(new Wait(), MemberChangePlanner.AWAITING_LEADERS);
+            return new Next(new Wait(), ChangeObstacles.AWAITING_LEADERS);
         }
         String name = set.getMetadata().getName();
         String message = "Removing the StatefulSet " + name + ".";

@@ -1,13 +1,14 @@
 package dev.tepui.operator.model;
 
 import dev.tepui.operator.naming.Annotations;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** What must hold at all times in a {@link ModelCluster}. */
 final class ModelChecks {
@@ -27,8 +28,12 @@ final class ModelChecks {
     /** The fewest voters that a group had when a rollout restarted one. */
     int fewestVotersInRollout = Integer.MAX_VALUE;
 
+    /** The classes that a pool without a class in its spec may have: the default, and those of finished changes. */
+    final Set<String> acceptedClasses = new HashSet<>(Set.of(ModelVolumes.DEFAULT_CLASS));
+
     Instant lastFault = Instant.EPOCH;
     private final ModelCluster cluster;
+    private int mislabelledTicks;
 
     ModelChecks(ModelCluster cluster) {
         this.cluster = cluster;
@@ -96,16 +101,17 @@ final class ModelChecks {
                             && lastFault.isAfter(Instant.EPOCH)))
                     .ifPresent(difference -> require(false, "the pool is settled, but " + difference));
         }
-        for (PersistentVolume volume : cluster.volumes.volumes.values()) {
-            boolean isSuperseded =
-                    "Superseded".equals(volume.getMetadata().getLabels().get("tepui.dev/volume-state"));
-            require(
-                    !isSuperseded
-                            || !cluster.members.holdsReplica(
-                                    volume.getMetadata().getName())
-                            || cluster.hasConfirmed,
-                    "a superseded volume holds a replica");
+        Set<String> classes = cluster.classes();
+        if (classes.size() == 1 && cluster.members.former == null) {
+            acceptedClasses.addAll(classes);
         }
+        boolean isMislabelled = cluster.volumes.volumes.values().stream()
+                .filter(volume ->
+                        "Superseded".equals(volume.getMetadata().getLabels().get("tepui.dev/volume-state")))
+                .anyMatch(volume ->
+                        cluster.members.holdsReplica(volume.getMetadata().getName()));
+        mislabelledTicks = isMislabelled && !cluster.hasConfirmed ? mislabelledTicks + 1 : 0;
+        require(mislabelledTicks <= ModelOperator.LAG_MAX_TICKS, "a superseded volume holds a replica");
     }
 
     private void require(boolean holds, String failure) {

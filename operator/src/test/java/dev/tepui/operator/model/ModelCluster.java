@@ -290,8 +290,9 @@ final class ModelCluster {
                 || !members.holdsReplica(claim.getSpec().getVolumeName())) {
             return Optional.of(member.pod() + " has no replica");
         }
-        if (storage.storageClassName() != null
-                && !storage.storageClassName().equals(claim.getSpec().getStorageClassName())) {
+        Set<String> classes =
+                storage.storageClassName() == null ? checks.acceptedClasses : Set.of(storage.storageClassName());
+        if (!classes.contains(claim.getSpec().getStorageClassName())) {
             return Optional.of(
                     member.pod() + " has the class " + claim.getSpec().getStorageClassName());
         }
@@ -304,10 +305,13 @@ final class ModelCluster {
                 : Optional.empty();
     }
 
-    /** The classes of the members' PVCs. */
+    /** The classes of the members' volumes; null for a member without one. */
     Set<String> classes() {
         return Member.of(pool).stream()
-                .map(member -> volumes.claims.get(member.claim()).getSpec().getStorageClassName())
+                .map(member -> volumes.claims.get(member.claim()))
+                .map(claim -> claim == null || claim.getSpec().getVolumeName() == null
+                        ? null
+                        : claim.getSpec().getStorageClassName())
                 .collect(Collectors.toSet());
     }
 }

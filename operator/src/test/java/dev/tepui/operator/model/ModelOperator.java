@@ -51,6 +51,7 @@ import java.util.TreeMap;
  * killed between any two kinds of writes.
  */
 final class ModelOperator {
+    static final int LAG_MAX_TICKS = 2;
     private static final NodeDefaults DEFAULTS =
             new NodeDefaults("image", List.of(), "http://operator", "https://operator");
     private static final PoolNames NAMES = new PoolNames(ModelCluster.NAMESPACE, "default");
@@ -84,11 +85,11 @@ final class ModelOperator {
 
     /** Returns whether it has written the status. */
     boolean reconcile() {
-        if (++setsAge > 2 || cluster.happens(60)) {
+        if (++setsAge > LAG_MAX_TICKS || cluster.happens(60)) {
             cachedSets = new TreeMap<>(workloads.sets);
             setsAge = 0;
         }
-        if (++claimsAge > 2 || cluster.happens(60)) {
+        if (++claimsAge > LAG_MAX_TICKS || cluster.happens(60)) {
             cachedClaims = new TreeMap<>(volumes.claims);
             claimsAge = 0;
         }
@@ -250,11 +251,13 @@ final class ModelOperator {
         return rejected;
     }
 
+    /** The cache can change during a reconciliation, so an object that matches may be written too. */
     private boolean mustWrite(StatefulSet wanted, StatefulSet cachedOrNull) {
         if (cachedOrNull == null) {
             return true;
         }
-        boolean matches = wanted.getSpec().equals(cachedOrNull.getSpec())
+        boolean matches = cluster.happens(cachedOrNull.isMarkedForDeletion() ? 30 : 90)
+                && wanted.getSpec().equals(cachedOrNull.getSpec())
                 && wanted.getMetadata()
                         .getAnnotations()
                         .equals(cachedOrNull.getMetadata().getAnnotations());

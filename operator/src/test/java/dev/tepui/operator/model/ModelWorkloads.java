@@ -51,6 +51,13 @@ final class ModelWorkloads {
                         .equals(wanted.getSpec().getVolumeClaimTemplates())) {
             return false;
         }
+        if (found != null
+                && found.getSpec().equals(wanted.getSpec())
+                && found.getMetadata()
+                        .getAnnotations()
+                        .equals(wanted.getMetadata().getAnnotations())) {
+            return true;
+        }
         StatefulSet next = new StatefulSet();
         next.setMetadata(found == null ? wanted.getMetadata() : found.getMetadata());
         next.setSpec(wanted.getSpec());

@@ -154,6 +154,7 @@ final class RandomUser {
             cluster.annotate(Annotations.REPLACE_MEMBERS, null);
         }
         boolean needsNode = cluster.workloads.deadZones.stream().anyMatch(cluster.zones()::contains)
+                || activity.contains("give other nodes its labels") && cluster.happens(5)
                 || !IntStream.range(0, cluster.members.groups.size()).allMatch(cluster.members::hasQuorum)
                         && cluster.happens(5);
         if (needsNode && !cluster.workloads.deadZones.isEmpty()) {
