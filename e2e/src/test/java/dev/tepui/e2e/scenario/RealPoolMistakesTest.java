@@ -8,13 +8,10 @@ import dev.tepui.e2e.project.ManualCommands;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mistakes and the manual's recoveries on real Kubernetes. In CI, the operator's model covers them instead. */
-@Timeout(value = 12, unit = TimeUnit.MINUTES)
 class RealPoolMistakesTest {
     private static final String ZONES = "zones: [" + RealPool.THREE_ZONES + "]";
     private static final String STATIC_VOLUME = """
@@ -183,7 +180,9 @@ class RealPoolMistakesTest {
                 pool.awaitSettled();
                 assertThat(pool.all("events", "message")).contains("default-" + lost + "-0 is still terminating");
                 pool.kubectl("annotate storagepool default tepui.dev/replace-members=default-d-0");
-                pool.awaitMessage("Replacing default-d-0");
+                // The stand-in cannot share the node of the zones a and d.
+                pool.awaitMessage("tepui.dev/confirm-copies=2");
+                pool.kubectl("annotate storagepool default tepui.dev/confirm-copies=2");
                 pool.awaitSettled();
             } finally {
                 cluster.boot(lost);

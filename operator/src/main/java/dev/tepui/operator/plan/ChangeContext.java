@@ -45,6 +45,18 @@ record ChangeContext(
                 .equals(PoolShape.namesOf(observed.pool().getSpec().getZones()));
     }
 
+    /** A change of zones precedes a replacement, unless it needs a member that is down until it has been replaced. */
+    boolean changesZonesFirst() {
+        List<Member> unhealthy = shape.members().stream()
+                .filter(member -> !safety.isHealthy(member))
+                .toList();
+        List<Member> next =
+                shape.changingTo(observed.pool().getSpec().getZones()).nextMembers();
+        boolean needsReplacement = unhealthy.stream().allMatch(this::isRequested)
+                && unhealthy.stream().anyMatch(next::contains);
+        return !hasZonesOfSpec(shape.zones()) && obstacles.missingConfirmation().isEmpty() && !needsReplacement;
+    }
+
     /** The deletion of a PVC cannot be undone, so the operator completes one that it has begun. */
     boolean isOutdated(Member member) {
         return isRequested(member)

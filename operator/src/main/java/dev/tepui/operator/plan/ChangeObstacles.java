@@ -81,6 +81,14 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
                         .isPresent();
     }
 
+    /** A sentence after a space, if another change would hide that a change of zones is not confirmed. */
+    String unconfirmedZones(String message) {
+        return missingConfirmation()
+                .filter(text -> !message.contains(text))
+                .map(text -> " " + text)
+                .orElse("");
+    }
+
     /** A sentence after a space, if a replacement is stuck in a zone that the user wants to remove. */
     String leavingZone(PoolShape shape) {
         return shape.replaced()

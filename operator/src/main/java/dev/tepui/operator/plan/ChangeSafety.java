@@ -64,10 +64,15 @@ record ChangeSafety(ObservedPool observed) {
                                         >= Math.max(copies, voters.size() / 2 + 1));
     }
 
+    /** Whether a member's StatefulSet may have released it for a restart. */
     private boolean mayRestart(Member member) {
-        StatefulSet zone =
+        StatefulSet set =
                 observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
-        return zone == null || new ZoneRollout(zone, Optional.of(zone), Set.of()).isReleased(member.cell());
+        if (set == null) {
+            return true;
+        }
+        ZoneRollout rollout = new ZoneRollout(set, Optional.of(set), Set.of());
+        return rollout.isReleased(member.cell()) || !rollout.isObserved() && member.cell() >= rollout.partition();
     }
 
     /** Whether pods have yet to get their StatefulSet's template. */
@@ -85,7 +90,9 @@ record ChangeSafety(ObservedPool observed) {
         boolean discards = change.step() instanceof MemberChangePlan.Discard;
         return !discards
                 && !awaitsMoreCopies(shape)
-                && (shape.replacing() == null || observed.isUnplaced(standIn) || observed.isReady(standIn));
+                && (shape.replacing() == null
+                        || observed.isUnplaced(standIn)
+                        || observed.isReady(standIn) && !mayRestart(new Member(PoolShape.STAND_IN, 0, standIn)));
     }
 
     /**

@@ -87,8 +87,10 @@ record MemberAvailability(List<ZoneRollout> zones, MemberStates members) {
 
     private boolean othersAreAvailable(ZoneRollout zone, int cell) {
         if (!members.groupsStay()) {
+            // A zone has no known pods while its StatefulSet is recreated.
             return zones.stream()
-                    .allMatch(other -> all(other, i -> other == zone && i == cell || isAvailable(other, i)));
+                    .allMatch(other -> other.found().isPresent()
+                            && all(other, i -> other == zone && i == cell || isAvailable(other, i)));
         }
         long there = zones.stream()
                 .filter(other -> other != zone && isAvailable(other, cell))

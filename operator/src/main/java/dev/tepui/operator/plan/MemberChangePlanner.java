@@ -122,9 +122,7 @@ final class MemberChangePlanner {
     }
 
     private ChangeDecision begin() {
-        if (!change.hasZonesOfSpec(shape.zones())
-                && obstacles.missingConfirmation().isEmpty()
-                && !needsReplacementFirst()) {
+        if (change.changesZonesFirst()) {
             return tryStart(shape.changingTo(pool.getSpec().getZones()));
         }
         Optional<Member> next = outdatedMembers().stream()
@@ -181,16 +179,6 @@ final class MemberChangePlanner {
                 .map(obstacle -> change.await(Phase.Finishing, obstacle));
     }
 
-    /** A change of zones must not count on a member that stays, but is down until it has been replaced. */
-    private boolean needsReplacementFirst() {
-        List<Member> unhealthy = shape.members().stream()
-                .filter(member -> !safety.isHealthy(member))
-                .toList();
-        return unhealthy.stream().allMatch(change::isRequested)
-                && unhealthy.stream()
-                        .anyMatch(shape.changingTo(pool.getSpec().getZones()).nextMembers()::contains);
-    }
-
     private ChangeDecision beginReplacement(Member member) {
         Optional<String> shortage = volumes.shortage(change.replacesInPlace() ? 0 : 1);
         if (shortage.isPresent()) {
@@ -238,7 +226,12 @@ final class MemberChangePlanner {
                 .filter(before -> !decision.advances(before))
                 .map(PoolMembership::lastProgressTime)
                 .orElseGet(() -> obstacles.now().truncatedTo(ChronoUnit.SECONDS).toString());
-        String message = isDone ? null : subject(next) + decision.message() + obstacles.leavingZone(next);
+        String message = isDone
+                ? null
+                : subject(next)
+                        + decision.message()
+                        + obstacles.leavingZone(next)
+                        + obstacles.unconfirmedZones(decision.message());
         return new MemberChangePlan(
                 new PoolMembership(
                         next.zones(),

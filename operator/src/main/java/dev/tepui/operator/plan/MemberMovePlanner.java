@@ -89,13 +89,14 @@ final class MemberMovePlanner {
     /** A zone that is lost during a change must not block it, because its exchange is the next change. */
     private Stream<Member> needed(List<Member> goal) {
         List<String> wanted = PoolShape.namesOf(pool.getSpec().getZones());
-        List<Member> staying =
-                goal.stream().filter(member -> wanted.contains(member.zone())).toList();
-        return (2 * staying.size() > goal.size()
-                                && obstacles.missingConfirmation().isEmpty()
-                        ? staying
-                        : goal)
-                .stream();
+        List<String> lost = goal.stream()
+                .filter(member -> !wanted.contains(member.zone()) && !safety.hasStarted(member))
+                .map(Member::zone)
+                .distinct()
+                .toList();
+        boolean hasQuorum =
+                2L * lost.size() < goal.stream().map(Member::zone).distinct().count();
+        return goal.stream().filter(member -> !hasQuorum || !lost.contains(member.zone()));
     }
 
     /** A stand-in that holds nothing is discarded if it has become unnecessary or has the wrong class. */
@@ -103,6 +104,10 @@ final class MemberMovePlanner {
         if (observed.isUnplaced(shape.standInHost())) {
             return change.isOutdated(member)
                     && !change.replacesInPlace()
+                    && !change.changesZonesFirst()
+                    && change.claim(new Member(member.zone(), member.cell(), shape.standInHost()))
+                            .filter(change.volumes()::isOutdated)
+                            .isEmpty()
                     && change.statefulSet(PoolShape.STAND_IN).stream().allMatch(change.volumes()::providesClass);
         }
         boolean isDiscarding = placement.change() == null

@@ -88,7 +88,9 @@ public record PoolPlan(
         VolumeSizePlan volumes = VolumeSizePlan.decide(observed);
         MemberChangePlan change = new MemberChangePlanner(observed, scaling, volumes.size(), now).decide(formation);
         ChangeSafety safety = new ChangeSafety(observed);
-        Set<String> unused = safety.unusedZones();
+        // A member that is about to receive replicas must not restart outside a rollout.
+        boolean moves = change.step() instanceof MemberChangePlan.Move;
+        Set<String> unused = moves ? Set.of() : safety.unusedZones();
         Map<Boolean, List<StatefulSet>> byUse = desired.statefulSets().stream()
                 .collect(Collectors.partitioningBy(
                         set -> !unused.contains(set.getMetadata().getName())));
@@ -104,7 +106,11 @@ public record PoolPlan(
                 .map(budget -> EvictionGuard.allowed(budget, observed.pods(), members))
                 .ifPresent(apply::add);
         apply.addAll(rollout.statefulSets());
-        StandIn.of(observed.pool(), desired.statefulSets(), observed.statefulSets(), safety.mayUpdateStandIn())
+        StandIn.of(
+                        observed.pool(),
+                        desired.statefulSets(),
+                        observed.statefulSets(),
+                        !moves && safety.mayUpdateStandIn())
                 .ifPresent(apply::add);
         boolean superfluousBudget = desired.disruptionBudget().isEmpty() && observed.disruptionBudgetExists();
         boolean settled = !change.isInProgress()

@@ -1,8 +1,10 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.MemberChangePlan.Discard;
 import dev.tepui.operator.plan.MemberChangePlan.Recreate;
@@ -31,12 +33,28 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
     /** A step with the sentence that describes it. */
     record Next(Step step, String message) {}
 
-    /** The next step that removes a StatefulSet whose members have left the pool; empty if there is none. */
+    /** The next step that removes what is left of members that have left the pool; empty if there is nothing. */
     Optional<Next> removeSurplus() {
         PoolShape shape = PoolShape.of(observed.pool());
         SortedMap<String, StatefulSet> surplus = new TreeMap<>(observed.statefulSets());
         shape.zones().forEach(zone -> surplus.remove(shape.names().statefulSet(zone.name())));
-        return surplus.values().stream().findFirst().map(set -> remove(set, shape));
+        return surplus.values().stream()
+                .findFirst()
+                .map(set -> remove(set, shape))
+                .or(() -> removeStandInClaim(shape));
+    }
+
+    /** A PVC outlives a StatefulSet that is deleted with the CRDs, and the next stand-in would use it. */
+    private Optional<Next> removeStandInClaim(PoolShape shape) {
+        Member standIn = new Member(PoolShape.STAND_IN, 0, shape.standInHost());
+        String poolId = observed.pool().getStatus().getPoolID();
+        return observed.volumes().formerClaims().stream()
+                .filter(claim -> claim.getMetadata().getName().equals(standIn.claim()) && !claim.isMarkedForDeletion())
+                .filter(claim ->
+                        DataVolume.isEmpty(claim) || poolId.equals(VolumeLabels.get(claim, VolumeLabels.POOL_ID)))
+                .findFirst()
+                .filter(any -> new ChangeSafety(observed).areOnlyVoters(shape.members()))
+                .map(claim -> new Next(new Discard(standIn, claim), "Deleting the PVC " + standIn.claim() + "."));
     }
 
     private Next remove(StatefulSet set, PoolShape shape) {

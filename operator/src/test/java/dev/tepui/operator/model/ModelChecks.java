@@ -65,7 +65,7 @@ final class ModelChecks {
         String pod = claim.getMetadata().getName().substring("data-".length());
         String volume = claim.getSpec().getVolumeName();
         StatefulSet set = cluster.workloads.sets.get(pod.substring(0, pod.lastIndexOf('-')));
-        if (volume == null || set.getSpec().getReplicas() == 0) {
+        if (volume == null || set == null || set.getSpec().getReplicas() == 0) {
             require(
                     !cluster.members.holdsReplica(volume),
                     "the PVC of the voter " + pod + " was deleted with its zone");

@@ -15,7 +15,7 @@ final class RandomUser {
     private static final List<String> ZONES = List.of("a", "x", "abc", "abx", "bca", "xbc", "abcxy");
     private static final List<String> CLASSES = Arrays.asList(
             null, ModelVolumes.DEFAULT_CLASS, "fast", ModelVolumes.STATIC_CLASS, ModelCluster.MISTYPED_CLASS);
-    private static final Pattern COPIES = Pattern.compile(Annotations.CONFIRM_COPIES + "=([0-9])");
+    private static final Pattern COPIES = Pattern.compile(".*" + Annotations.CONFIRM_COPIES + "=([0-9])");
     private static final Pattern EARLIER_ZONES = Pattern.compile("(?:volumes in|pool with) the zones ([a-z, ]+)[:.]");
 
     private final ModelCluster cluster;
@@ -106,7 +106,7 @@ final class RandomUser {
 
     private void followAdvice() {
         Matcher copies = COPIES.matcher(cluster.activity());
-        if (copies.find() && !copies.group(1).equals(cluster.annotation(Annotations.CONFIRM_COPIES))) {
+        if (copies.lookingAt() && !copies.group(1).equals(cluster.annotation(Annotations.CONFIRM_COPIES))) {
 
             cluster.annotate(Annotations.CONFIRM_COPIES, copies.group(1));
         }
