@@ -45,7 +45,7 @@ public record Rollout(List<StatefulSet> statefulSets, List<String> later) {
                 .toList();
         MemberAvailability presence = new MemberAvailability(zones, members);
         Optional<String> turn = zones.stream()
-                .filter(ZoneRollout::holdsPodsOfAnotherRevision)
+                .filter(zone -> zone.holdsPodsOfAnotherRevision() && !zone.isScaled())
                 .filter(zone -> presence.canRestartNextOf(zone)
                         && (windowOpen || zone.isRolledBack() || presence.hasNothingToLoseInNextOf(zone)))
                 .min(Comparator.comparing(presence::urgency))

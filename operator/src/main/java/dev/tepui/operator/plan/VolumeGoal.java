@@ -65,11 +65,13 @@ record VolumeGoal(ObservedPool observed) {
                 : null;
     }
 
-    /** Whether a new class may not exist, because the operator cannot read it and no volume has it yet. */
+    /** Whether a new class may not exist, because the operator cannot read it and no member has it yet. */
     boolean isClassUnverified() {
         return changesClass()
                 && !observed.volumes().supply().isKnown()
-                && !holdsForAny(claim -> hasClass(claim) && !DataVolume.isEmpty(claim));
+                && PoolShape.of(observed.pool()).members().stream()
+                        .map(member -> observed.claims().get(member.claim()))
+                        .noneMatch(claim -> claim != null && hasClass(claim) && !DataVolume.isEmpty(claim));
     }
 
     /** Why the class cannot give each member that lacks it a volume, and this many further ones. */

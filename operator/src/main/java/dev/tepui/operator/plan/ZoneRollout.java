@@ -83,6 +83,10 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
         if (hasTemplateChange()) {
             return wantedReplicas;
         }
+        if (isScaled() && hasTwoRevisions()) {
+            // A released pod would wait for the new ones, and restart much later, whatever the state of its cell.
+            return outdated();
+        }
         if (!isObserved() || isRolledBack()) {
             return partition();
         }
@@ -110,6 +114,11 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
                 .endUpdateStrategy()
                 .endSpec()
                 .build();
+    }
+
+    /** Whether this reconciliation changes the number of pods. */
+    boolean isScaled() {
+        return wanted.getSpec().getReplicas() != replicas();
     }
 
     boolean hasTemplateChange() {

@@ -16,6 +16,7 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.MissingVolumes;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.BootstrapPlan;
 import dev.tepui.operator.plan.DesiredCells;
@@ -332,7 +333,12 @@ public final class PoolStatusOf {
         String cells = wanted == 1 ? "1 cell" : wanted + " cells";
         return left > 0
                 ? "Replication groups are being rebalanced across " + cells + "; " + left + " left."
-                : "Members are starting or stopping to scale the pool to " + cells + ".";
+                : Stream.of(
+                                List.of("Members are starting or stopping to scale the pool to " + cells + "."),
+                                observed.troubles(),
+                                MissingVolumes.of(observed))
+                        .flatMap(List::stream)
+                        .collect(Collectors.joining(" "));
     }
 
     /**
