@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jboss.logging.Logger;
 
-/** Writes {@link VolumeMark}s. The next reconciliation repeats a mark whose PVC has changed. */
+/** Writes {@link VolumeMark}s. */
 record VolumeMarker(KubernetesClient client) {
     private static final Logger LOG = Logger.getLogger(VolumeMarker.class);
 
@@ -24,12 +24,7 @@ record VolumeMarker(KubernetesClient client) {
                     Resource<PersistentVolumeClaim> live = client.persistentVolumeClaims()
                             .inNamespace(claim.getMetadata().getNamespace())
                             .withName(claim.getMetadata().getName());
-                    PersistentVolumeClaim found = live.get();
-                    // A PVC from a lagging cache may name a volume that the member no longer has.
-                    if (found != null
-                            && found.getMetadata()
-                                    .getResourceVersion()
-                                    .equals(claim.getMetadata().getResourceVersion())) {
+                    if (mark.appliesTo(live.get())) {
                         patch(
                                 live,
                                 mark.ofClaim(PersistentVolumes.ifPermitted(() -> markVolumes(mark))

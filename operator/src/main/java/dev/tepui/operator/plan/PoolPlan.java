@@ -90,14 +90,14 @@ public record PoolPlan(
         ChangeSafety safety = new ChangeSafety(observed);
         // A member that is about to receive replicas must not restart outside a rollout.
         boolean moves = change.step() instanceof MemberChangePlan.Move;
-        Set<String> unused = moves ? Set.of() : safety.unusedZones();
+        Set<String> unused = safety.unusedZones();
         Map<Boolean, List<StatefulSet>> byUse = desired.statefulSets().stream()
                 .collect(Collectors.partitioningBy(
                         set -> !unused.contains(set.getMetadata().getName())));
         boolean mayRestart =
                 open && safety.allowsRestarts(change) || !outages.stopped().isEmpty();
         Rollout rollout = Rollout.of(byUse.get(true), observed.statefulSets(), mayRestart, members)
-                .andAtOnce(byUse.get(false));
+                .andUnused(byUse.get(false), !moves);
         List<HasMetadata> apply = new ArrayList<>(desired.shared());
         desired.disruptionBudget()
                 .map(budget -> safety.absentMembers().isEmpty()
@@ -136,7 +136,7 @@ public record PoolPlan(
                 PoisonEntry.find(observed),
                 scaling,
                 change,
-                formation instanceof BootstrapPlan.Formed ? VolumeMark.find(observed, change.step(), now) : List.of(),
+                formation instanceof BootstrapPlan.Formed ? VolumeMark.find(observed, change, now) : List.of(),
                 settled ? cells(observed, volumes) : Optional.empty());
     }
 

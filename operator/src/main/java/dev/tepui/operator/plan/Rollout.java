@@ -62,10 +62,11 @@ public record Rollout(List<StatefulSet> statefulSets, List<String> later) {
         return new Rollout(List.copyOf(apply), List.copyOf(later));
     }
 
-    /** Adds StatefulSets whose pods need not wait for a turn. */
-    Rollout andAtOnce(List<StatefulSet> others) {
-        Stream<StatefulSet> released =
-                others.stream().map(set -> new ZoneRollout(set, Optional.empty(), Set.of()).withPartition(0));
+    /** Adds StatefulSets whose pods hold nothing, and so need not wait for a turn. */
+    Rollout andUnused(List<StatefulSet> others, boolean mayRestart) {
+        Stream<StatefulSet> released = others.stream()
+                .map(set -> new ZoneRollout(set, Optional.empty(), Set.of())
+                        .withPartition(mayRestart ? 0 : set.getSpec().getReplicas()));
         return new Rollout(Stream.concat(statefulSets.stream(), released).toList(), later);
     }
 }

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -28,7 +29,7 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
     public record Patch(String name, Map<String, String> labels, Map<String, String> annotations) {}
 
     /** The marks that are missing or outdated. They reflect the status, on which this reconciliation acts. */
-    static List<VolumeMark> find(ObservedPool observed, MemberChangePlan.Step step, Instant now) {
+    static List<VolumeMark> find(ObservedPool observed, MemberChangePlan change, Instant now) {
         StoragePool pool = observed.pool();
         if (PoolShape.recorded(pool).isEmpty() || pool.getStatus().getPoolID() == null) {
             return List.of();
@@ -43,11 +44,16 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
         Set<String> placed = new ChangeSafety(observed).currentPlacement().isEmpty()
                 ? Set.of()
                 : observed.placedHosts().stream().map(Member::podOf).collect(Collectors.toSet());
+        // A retained volume that returns may need a change, which only its label shows until the status has it.
+        boolean isRecorded = Objects.equals(
+                        change.status().storageClassName(), wanted.membership().storageClassName())
+                && Objects.equals(change.status().size(), wanted.membership().size());
         Stream<VolumeMark> running = shape.runningMembers().stream()
                 .flatMap(member -> Stream.ofNullable(observed.claims().get(member.claim()))
+                        .filter(claim -> isRecorded || !VolumeLabels.hasState(claim, State.Superseded))
                         .map(claim -> {
                             boolean serves = placed.contains(member.pod()) && observed.isReady(member.host());
-                            return of(claim, state(claim, serves, step), wanted, member.cell() == 0);
+                            return of(claim, state(claim, serves, change.step()), wanted, member.cell() == 0);
                         }));
         Stream<VolumeMark> former = observed.volumes().formerClaims().stream()
                 .filter(claim -> !placed.isEmpty() && !placed.contains(podOf(claim)))
@@ -95,6 +101,13 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
     private boolean isMissing() {
         return !claim.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())
                 || !claim.getMetadata().getAnnotations().entrySet().containsAll(annotations.entrySet());
+    }
+
+    /** Whether the mark holds for the live PVC. One from a lagging cache may name a volume that is being discarded. */
+    public boolean appliesTo(PersistentVolumeClaim liveOrNull) {
+        return liveOrNull != null
+                && liveOrNull.getMetadata().getUid().equals(claim.getMetadata().getUid())
+                && liveOrNull.isMarkedForDeletion() == claim.isMarkedForDeletion();
     }
 
     /** Selects all volumes that the member has had. */

@@ -218,7 +218,7 @@ final class ModelOperator {
     }
 
     private void mark(VolumeMark mark) {
-        if (volumes.isCurrent(mark.claim())) {
+        if (mark.appliesTo(volumes.claims.get(mark.claim().getMetadata().getName()))) {
             List<VolumeMark.Patch> patches = mark.ofVolumes(volumes.volumes.values().stream()
                     .filter(volume -> volume.getMetadata()
                             .getLabels()
