@@ -35,6 +35,10 @@ record VolumeMarker(KubernetesClient client) {
     }
 
     private List<VolumeMark.Patch> markVolumes(VolumeMark mark) {
+        if (mark.claim().getSpec().getVolumeName() == null) {
+            // The local cluster binds PVCs without PersistentVolumes.
+            return List.of();
+        }
         List<VolumeMark.Patch> patches = mark.ofVolumes(
                 client.persistentVolumes().withLabels(mark.selector()).list().getItems());
         patches.forEach(patch -> patch(client.persistentVolumes().withName(patch.name()), patch));

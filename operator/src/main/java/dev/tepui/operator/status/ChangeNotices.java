@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.DataVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Optional;
 
@@ -30,14 +31,16 @@ public final class ChangeNotices {
     }
 
     public static Notice discarded(PersistentVolumeClaim claim) {
-        String volume = claim.getSpec().getVolumeName();
+        String volume = Optional.ofNullable(claim.getSpec().getVolumeName())
+                .map(name -> " " + name)
+                .orElse("");
         return new Notice(
                 false,
                 "ClaimDiscarded",
                 "The operator deleted the PVC " + claim.getMetadata().getName()
-                        + (volume == null
+                        + (DataVolume.isEmpty(claim)
                                 ? ", which had no volume."
-                                : ". The pool no longer needs its volume " + volume + "."));
+                                : ". The pool no longer needs its volume" + volume + "."));
     }
 
     public static Notice stuckPod(String sentence) {
