@@ -17,14 +17,17 @@ final class JobRetention {
         if (job.status() == Job.Status.RUNNING) {
             return false;
         }
-        // Keep a completed restore while its table is CREATING, so that clients can see the restore source.
+        // Keep a completed restore while its table is CREATING, so that clients can see the restore source. While the
+        // table is held, the job also distinguishes it from a placeholder.
         return job.work() instanceof Job.Restore restore && job.status() == Job.Status.COMPLETED
-                ? catalogue.allTables().stream().noneMatch(table -> isCreating(table, restore.table()))
+                ? catalogue.allTables().stream()
+                        .filter(table -> table.number() == restore.table())
+                        .noneMatch(table -> isCreating(table)
+                                || catalogue.takeover().held(table.name()).isPresent())
                 : nowMillis - job.endedAtMillis() >= DAYS * DAY_MILLIS;
     }
 
-    private static boolean isCreating(Table table, int number) {
-        return table.number() == number
-                && (table.status() == Table.Status.CREATING || table.status() == Table.Status.LOADING);
+    private static boolean isCreating(Table table) {
+        return table.status() == Table.Status.CREATING || table.status() == Table.Status.LOADING;
     }
 }
