@@ -106,6 +106,7 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
         sentences.addAll(stuckPods(observed.pods().keySet()));
         List<String> pending = MissingVolumes.of(observed);
         if (!pending.isEmpty() && observed.pods().values().stream().anyMatch(ChangeObstacles::lacksVolume)) {
+            new VolumeGoal(observed).shortage(0).ifPresent(sentences::add);
             sentences.addAll(pending);
             sentences.add("Check that the class exists and has a volume in each of these zones, or revert the change.");
         }

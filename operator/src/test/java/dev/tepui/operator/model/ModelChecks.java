@@ -1,6 +1,8 @@
 package dev.tepui.operator.model;
 
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
@@ -28,7 +30,10 @@ final class ModelChecks {
     /** The fewest voters that a group had when a rollout restarted one. */
     int fewestVotersInRollout = Integer.MAX_VALUE;
 
-    /** The classes that a pool without a class in its spec may have: the default, and those of finished changes. */
+    /**
+     * The classes that a pool without a class in its spec may have: the default, those of finished changes and of
+     * retained PVCs.
+     */
     final Set<String> acceptedClasses = new HashSet<>(Set.of(ModelVolumes.DEFAULT_CLASS));
 
     Instant lastFault = Instant.EPOCH;
@@ -101,6 +106,13 @@ final class ModelChecks {
                             && lastFault.isAfter(Instant.EPOCH)))
                     .ifPresent(difference -> require(false, "the pool is settled, but " + difference));
         }
+        cluster.volumes.claims.values().stream()
+                .filter(claim -> claim.getSpec().getVolumeName() != null
+                        && !claim.getMetadata().getName().contains(PoolShape.STAND_IN))
+                .filter(claim -> Member.of(cluster.pool).stream()
+                        .map(Member::claim)
+                        .noneMatch(claim.getMetadata().getName()::equals))
+                .forEach(retained -> acceptedClasses.add(retained.getSpec().getStorageClassName()));
         Set<String> classes = cluster.classes();
         if (classes.size() == 1 && cluster.members.former == null) {
             acceptedClasses.addAll(classes);
