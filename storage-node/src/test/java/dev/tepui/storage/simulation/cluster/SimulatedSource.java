@@ -164,10 +164,10 @@ public final class SimulatedSource implements SourceTable {
 
         @Override
         public Batch poll(long waitMillis) throws InterruptedException {
+            Stages.await(loop.current().after(position < tip() ? 1 : waitMillis));
             if (isDeleted) {
                 throw new SourceException(SourceException.Kind.STREAM_GAP, "The stream no longer exists.");
             }
-            Stages.await(loop.current().after(position < tip() ? 1 : waitMillis));
             long now = loop.main().epochMillis();
             int end = Math.min(tip(), position + PAGE_ITEMS_MAX);
             boolean isAtTip = end == tip();
