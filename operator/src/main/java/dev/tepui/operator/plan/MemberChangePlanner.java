@@ -12,6 +12,7 @@ import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.MemberChangePlan.Wait;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;
@@ -190,6 +191,13 @@ final class MemberChangePlanner {
         }
         if (change.replacesInPlace()) {
             return change.replaceInPlace(member);
+        }
+        Optional<PersistentVolumeClaim> leftover = change.sets().standInClaim();
+        if (leftover.filter(PersistentVolumeClaim::isMarkedForDeletion).isPresent()) {
+            // A pod on a lost node keeps it, and no new stand-in can start until it is gone.
+            String name = leftover.get().getMetadata().getName();
+            return change.await(
+                    Phase.Pending, "Waiting for the deletion of the PVC " + name + "." + obstacles.troubles());
         }
         return PoolShape.namesOf(shape.zones()).contains(PoolShape.STAND_IN)
                 ? change.await(Phase.Blocked, "To replace members, rename the zone " + PoolShape.STAND_IN + ".")

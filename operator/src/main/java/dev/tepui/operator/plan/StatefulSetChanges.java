@@ -12,6 +12,7 @@ import dev.tepui.operator.plan.MemberChangePlan.Remove;
 import dev.tepui.operator.plan.MemberChangePlan.Step;
 import dev.tepui.operator.plan.MemberChangePlan.Stop;
 import dev.tepui.operator.plan.MemberChangePlan.Wait;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
@@ -48,13 +49,21 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
     private Optional<Next> removeStandInClaim(PoolShape shape) {
         Member standIn = new Member(PoolShape.STAND_IN, 0, shape.standInHost());
         String poolId = observed.pool().getStatus().getPoolID();
-        return observed.volumes().formerClaims().stream()
-                .filter(claim -> claim.getMetadata().getName().equals(standIn.claim()) && !claim.isMarkedForDeletion())
+        return standInClaim()
+                .filter(claim -> !claim.isMarkedForDeletion())
                 .filter(claim ->
                         DataVolume.isEmpty(claim) || poolId.equals(VolumeLabels.get(claim, VolumeLabels.POOL_ID)))
-                .findFirst()
                 .filter(any -> new ChangeSafety(observed).areOnlyVoters(shape.members()))
                 .map(claim -> new Next(new Discard(standIn, claim), "Deleting the PVC " + standIn.claim() + "."));
+    }
+
+    /** The PVC of a stand-in that no longer runs. */
+    Optional<PersistentVolumeClaim> standInClaim() {
+        String name =
+                new Member(PoolShape.STAND_IN, 0, PoolShape.of(observed.pool()).standInHost()).claim();
+        return observed.volumes().formerClaims().stream()
+                .filter(claim -> claim.getMetadata().getName().equals(name))
+                .findFirst();
     }
 
     private Next remove(StatefulSet set, PoolShape shape) {

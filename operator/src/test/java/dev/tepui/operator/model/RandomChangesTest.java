@@ -18,4 +18,9 @@ class RandomChangesTest {
                     .doesNotThrowAnyException();
         }
     }
+
+    @Test
+    void shouldWaitWhileALostNodeKeepsTheClaimOfAnEarlierStandIn() {
+        assertThatCode(new RandomUser(445_810_601)::run).doesNotThrowAnyException();
+    }
 }
