@@ -195,9 +195,7 @@ final class MemberChangePlanner {
         Optional<PersistentVolumeClaim> leftover = change.sets().standInClaim();
         if (leftover.filter(PersistentVolumeClaim::isMarkedForDeletion).isPresent()) {
             // A pod on a lost node keeps it, and no new stand-in can start until it is gone.
-            String name = leftover.get().getMetadata().getName();
-            return change.await(
-                    Phase.Pending, "Waiting for the deletion of the PVC " + name + "." + obstacles.troubles());
+            return change.await(Phase.Pending, obstacles.terminatingClaim(leftover.get(), shape.standInHost()));
         }
         return PoolShape.namesOf(shape.zones()).contains(PoolShape.STAND_IN)
                 ? change.await(Phase.Blocked, "To replace members, rename the zone " + PoolShape.STAND_IN + ".")

@@ -22,5 +22,6 @@ class RandomChangesTest {
     @Test
     void shouldWaitWhileALostNodeKeepsTheClaimOfAnEarlierStandIn() {
         assertThatCode(new RandomUser(445_810_601)::run).doesNotThrowAnyException();
+        assertThatCode(new RandomUser(771_205_580)::run).doesNotThrowAnyException();
     }
 }

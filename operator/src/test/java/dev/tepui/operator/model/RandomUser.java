@@ -162,7 +162,11 @@ final class RandomUser {
             cluster.workloads.deadZones.clear();
         }
         if (activity.contains("kubectl delete pod --force")) {
-            cluster.workloads.pods.values().removeIf(pod -> activity.contains(pod.name + " is still terminating"));
+            cluster.workloads
+                    .pods
+                    .values()
+                    .removeIf(pod -> cluster.workloads.deadZones.contains(pod.zone)
+                            && activity.contains(pod.name + " is still terminating"));
         }
     }
 }
