@@ -49,12 +49,18 @@ class HttpNodeClientTest {
     private static final String UNREACHABLE = "127.7.7.7";
 
     private final List<String> observed = Collections.synchronizedList(new ArrayList<>());
-    private final NodeClient client = new HttpNodeClient(
-            Duration.ofSeconds(2),
-            Duration.ofSeconds(20),
-            (method, resource, response, duration) -> observed.add(
-                    method + " " + resource + " " + response.getClass().getSimpleName()));
+    /** Patient, because the first request loads many classes. */
+    private final NodeClient client = client(Duration.ofSeconds(15));
+
     private StubMember member;
+
+    private NodeClient client(Duration timeout) {
+        return new HttpNodeClient(
+                timeout,
+                Duration.ofSeconds(20),
+                (method, resource, response, duration) -> observed.add(
+                        method + " " + resource + " " + response.getClass().getSimpleName()));
+    }
 
     @BeforeEach
     void startMember() throws IOException {
@@ -402,7 +408,7 @@ class HttpNodeClientTest {
         CountDownLatch end = member.hang();
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<NodeResponse<TableState>> response =
-                    callers.submit(() -> client.table(pool(HOST, "localhost"), "orders"));
+                    callers.submit(() -> client(Duration.ofSeconds(2)).table(pool(HOST, "localhost"), "orders"));
             member.awaitRequest();
             member.stopHanging();
 
@@ -418,7 +424,8 @@ class HttpNodeClientTest {
     void shouldKeepOneCallAtATimeWaitingForAMemberThatHangs() throws Exception {
         member.respondWith(golden("table-state.json"));
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
-            Callable<NodeResponse<TableState>> call = () -> client.table(pool(HOST), "orders");
+            NodeClient impatient = client(Duration.ofSeconds(2));
+            Callable<NodeResponse<TableState>> call = () -> impatient.table(pool(HOST), "orders");
             CountDownLatch hanging = member.hang();
             member.respondWithStatus(503);
             Future<NodeResponse<TableState>> inVain = callers.submit(call);
