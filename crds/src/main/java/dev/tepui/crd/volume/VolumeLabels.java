@@ -2,6 +2,7 @@ package dev.tepui.crd.volume;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The labels and annotations with which the operator marks each member's PVC and PersistentVolume. */
 public final class VolumeLabels {
@@ -55,5 +56,10 @@ public final class VolumeLabels {
     /** The name of the PVC of a member's pod. */
     public static String claimOf(String pod) {
         return "data-" + pod;
+    }
+
+    /** Matches the names of a pool's PVCs. Its groups are the zone and the cell. */
+    public static Pattern claimPattern(String pool) {
+        return Pattern.compile(Pattern.quote(claimOf(pool)) + "-(.+)-([0-9]{1,4})");
     }
 }

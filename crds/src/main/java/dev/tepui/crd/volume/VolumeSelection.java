@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -142,7 +141,7 @@ public record VolumeSelection(
                 && namespace.equals(claim.getNamespace())
                 && !volume.isMarkedForDeletion()
                 && (label == null || label.equals(pool))
-                && claim.getName().matches(Pattern.quote(VolumeLabels.claimOf(pool)) + "-.+-[0-9]{1,4}");
+                && VolumeLabels.claimPattern(pool).matcher(claim.getName()).matches();
     }
 
     private static Instant releaseTime(PersistentVolume volume) {

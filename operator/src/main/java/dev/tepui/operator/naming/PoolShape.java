@@ -113,6 +113,11 @@ public record PoolShape(PoolNames names, int cells, List<PoolZone> zones, List<P
                         .toList();
     }
 
+    /** The stand-in as the member of its own StatefulSet. */
+    public Member standInMember() {
+        return new Member(STAND_IN, 0, standInHost());
+    }
+
     public String standInHost() {
         return names.host(STAND_IN, STAND_IN_ORDINAL);
     }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -57,8 +56,9 @@ public record DataVolume(String object, String zone, int cell, boolean released,
             PoolNames pool, Instant created, List<PersistentVolumeClaim> claims, List<PersistentVolume> volumes) {
         List<PersistentVolume> retained = volumes.stream()
                 .filter(volume -> isRetained(volume, created))
-                .filter(volume ->
-                        pattern(pool).matcher(VolumeSelection.claimOf(volume)).matches())
+                .filter(volume -> VolumeLabels.claimPattern(pool.name())
+                        .matcher(VolumeSelection.claimOf(volume))
+                        .matches())
                 .filter(volume -> !isOfAnotherPool(pool, volume))
                 .toList();
         List<PersistentVolumeClaim> filled = claims.stream()
@@ -135,13 +135,9 @@ public record DataVolume(String object, String zone, int cell, boolean released,
                                         .map(VolumeLabels::claimOf)
                                         .anyMatch(claim::equals));
         String description = object.getKind() + " " + object.getMetadata().getName();
-        return Optional.of(pattern(pool).matcher(claim))
+        return Optional.of(VolumeLabels.claimPattern(pool.name()).matcher(claim))
                 .filter(name -> isNeeded && name.matches())
                 .map(name -> new DataVolume(
                         description, name.group(1), Integer.parseInt(name.group(2)), isReleased(object), newest));
-    }
-
-    private static Pattern pattern(PoolNames pool) {
-        return Pattern.compile(Pattern.quote(PoolNames.DATA_VOLUME + "-" + pool.name()) + "-(.+)-([0-9]{1,4})");
     }
 }

@@ -71,7 +71,7 @@ record ChangeSafety(ObservedPool observed) {
         if (set == null) {
             return true;
         }
-        ZoneRollout rollout = new ZoneRollout(set, Optional.of(set), Set.of());
+        ZoneRollout rollout = ZoneRollout.asFound(set);
         return rollout.isReleased(member.cell()) || !rollout.isObserved() && member.cell() >= rollout.partition();
     }
 
@@ -92,7 +92,7 @@ record ChangeSafety(ObservedPool observed) {
                 && !awaitsMoreCopies(shape)
                 && (shape.replacing() == null
                         || observed.isUnplaced(standIn)
-                        || observed.isReady(standIn) && !mayRestart(new Member(PoolShape.STAND_IN, 0, standIn)));
+                        || observed.isReady(standIn) && !mayRestart(shape.standInMember()));
     }
 
     /**

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,7 +46,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
 
     /** A PVC outlives a StatefulSet that is deleted with the CRDs, and the next stand-in would use it. */
     private Optional<Next> removeStandInClaim(PoolShape shape) {
-        Member standIn = new Member(PoolShape.STAND_IN, 0, shape.standInHost());
+        Member standIn = shape.standInMember();
         String poolId = observed.pool().getStatus().getPoolID();
         return standInClaim()
                 .filter(claim -> !claim.isMarkedForDeletion())
@@ -59,8 +58,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
 
     /** The PVC of a stand-in that no longer runs. */
     Optional<PersistentVolumeClaim> standInClaim() {
-        String name =
-                new Member(PoolShape.STAND_IN, 0, PoolShape.of(observed.pool()).standInHost()).claim();
+        String name = PoolShape.of(observed.pool()).standInMember().claim();
         return observed.volumes().formerClaims().stream()
                 .filter(claim -> claim.getMetadata().getName().equals(name))
                 .findFirst();
@@ -79,7 +77,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
                 shape.podsOf(name).stream().filter(observed.pods()::containsKey).toList();
         List<String> stuck = obstacles.stuckPods(pods);
         // The controller applies spec.storage.whenScaled when it observes the StatefulSet.
-        return stuck.size() == pods.size() && isObserved(set)
+        return stuck.size() == pods.size() && ZoneRollout.asFound(set).isObserved()
                 ? new Next(new Remove(set, stuck), message)
                 : new Next(
                         new Wait(),
@@ -105,14 +103,10 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
     /** The next step that gives a StatefulSet the present volume claim template. */
     Next recreate(StatefulSet set) {
         String created = set.getMetadata().getCreationTimestamp();
-        boolean hasAdopted = isObserved(set)
+        boolean hasAdopted = ZoneRollout.asFound(set).isObserved()
                 && (created == null || !Instant.parse(created).plus(ADOPTION).isAfter(obstacles.now()));
         return new Next(
                 hasAdopted && !set.isMarkedForDeletion() ? new Recreate(set) : new Wait(),
                 "Updating the volume claim template of " + set.getMetadata().getName() + ".");
-    }
-
-    private static boolean isObserved(StatefulSet set) {
-        return new ZoneRollout(set, Optional.of(set), Set.of()).isObserved();
     }
 }

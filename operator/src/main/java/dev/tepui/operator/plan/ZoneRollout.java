@@ -116,6 +116,11 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
                 .build();
     }
 
+    /** The state of a StatefulSet as it is, without a wanted change. */
+    static ZoneRollout asFound(StatefulSet set) {
+        return new ZoneRollout(set, Optional.of(set), Set.of());
+    }
+
     /** Whether this reconciliation changes the number of pods. */
     boolean isScaled() {
         return wanted.getSpec().getReplicas() != replicas();
