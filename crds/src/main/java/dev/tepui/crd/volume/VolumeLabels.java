@@ -58,6 +58,11 @@ public final class VolumeLabels {
         return "data-" + pod;
     }
 
+    /** The name of the pod that uses a member's PVC. */
+    public static String podOf(HasMetadata claim) {
+        return claim.getMetadata().getName().substring(claimOf("").length());
+    }
+
     /** Matches the names of a pool's PVCs. Its groups are the zone and the cell. */
     public static Pattern claimPattern(String pool) {
         return Pattern.compile(Pattern.quote(claimOf(pool)) + "-(.+)-([0-9]{1,4})");

@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.volume.PoolRecord;
+import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
@@ -95,7 +96,7 @@ public final class PoolObserver {
         List<LostVolume> lost = LostVolumes.find(pool, silent(pods, members), claims, context.getClient());
         Map<String, MemberPod> known = new LinkedHashMap<>();
         pods.values().forEach(pod -> known.put(pod.getMetadata().getName(), MemberPod.of(pod)));
-        known.putAll(formerPods(pool, statefulSets, context.getClient()));
+        known.putAll(formerPods(pool, statefulSets, volumes, context.getClient()));
         ObservedPool observed =
                 new ObservedPool(pool, statefulSets, claims, budget, access, members, lost, known, volumes, List.of());
         return pool.getSpec().getAutoscaling() == null ? observed : observed.with(loads.of(observed));
@@ -129,22 +130,24 @@ public final class PoolObserver {
         return pods;
     }
 
-    /** The remaining pods of the StatefulSets that have been stopped because their members have left the pool. */
+    /** The remaining pods of members that have left the pool: of stopped StatefulSets, and of terminating PVCs. */
     private static Map<String, MemberPod> formerPods(
-            StoragePool pool, Map<String, StatefulSet> statefulSets, KubernetesClient client) {
-        Map<String, MemberPod> pods = new TreeMap<>();
+            StoragePool pool, Map<String, StatefulSet> statefulSets, PoolVolumes volumes, KubernetesClient client) {
         PoolShape shape = PoolShape.of(pool);
-        for (StatefulSet set : statefulSets.values()) {
-            if (set.getSpec().getReplicas() == 0 && !Member.areHibernated(pool)) {
-                shape.podsOf(set.getMetadata().getName())
-                        .forEach(name -> Optional.ofNullable(client.pods()
-                                        .inNamespace(shape.names().namespace())
-                                        .withName(name)
-                                        .get())
-                                .ifPresent(pod -> pods.put(name, MemberPod.of(pod))));
-            }
-        }
-        return pods;
+        Stream<String> stopped = statefulSets.values().stream()
+                .filter(set -> set.getSpec().getReplicas() == 0 && !Member.areHibernated(pool))
+                .flatMap(set -> shape.podsOf(set.getMetadata().getName()).stream());
+        Stream<String> keepingClaims = volumes.formerClaims().stream()
+                .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                .map(VolumeLabels::podOf);
+        return Stream.concat(stopped, keepingClaims)
+                .distinct()
+                .map(name -> client.pods()
+                        .inNamespace(shape.names().namespace())
+                        .withName(name)
+                        .get())
+                .filter(Objects::nonNull)
+                .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), MemberPod::of));
     }
 
     /** Reads the Kubernetes API only during a change of the class. */

@@ -6,7 +6,6 @@ import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.MissingVolumes;
 import dev.tepui.operator.observe.ObservedPool;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,20 +121,9 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
                 .sorted()
                 .map(name -> name + " is still terminating on the node "
                         + observed.pods().get(name).node()
-                        + ". If that node is powered off, " + forceDeletion(name))
+                        + ". If that node is powered off, delete the Node or run: kubectl delete pod --force --namespace "
+                        + observed.pool().getMetadata().getNamespace() + " " + name + ".")
                 .toList();
-    }
-
-    /** The pod is not observed, because its StatefulSet is gone. */
-    String terminatingClaim(PersistentVolumeClaim claim, String host) {
-        String pod = Member.podOf(host);
-        return "Waiting for the deletion of the PVC " + claim.getMetadata().getName() + ". If " + pod
-                + " is still terminating on a node that is powered off, " + forceDeletion(pod);
-    }
-
-    private String forceDeletion(String pod) {
-        return "delete the Node or run: kubectl delete pod --force --namespace "
-                + observed.pool().getMetadata().getNamespace() + " " + pod + ".";
     }
 
     static String podsOf(List<Member> members) {

@@ -192,10 +192,15 @@ final class MemberChangePlanner {
         if (change.replacesInPlace()) {
             return change.replaceInPlace(member);
         }
-        Optional<PersistentVolumeClaim> leftover = change.sets().standInClaim();
-        if (leftover.filter(PersistentVolumeClaim::isMarkedForDeletion).isPresent()) {
+        if (change.sets()
+                .standInClaim()
+                .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                .isPresent()) {
             // A pod on a lost node keeps it, and no new stand-in can start until it is gone.
-            return change.await(Phase.Pending, obstacles.terminatingClaim(leftover.get(), shape.standInHost()));
+            return change.await(
+                    Phase.Pending,
+                    "Waiting for the deletion of the PVC "
+                            + shape.standInMember().claim() + "." + obstacles.troubles());
         }
         return PoolShape.namesOf(shape.zones()).contains(PoolShape.STAND_IN)
                 ? change.await(Phase.Blocked, "To replace members, rename the zone " + PoolShape.STAND_IN + ".")

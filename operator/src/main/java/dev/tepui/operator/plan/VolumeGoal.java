@@ -147,9 +147,19 @@ record VolumeGoal(ObservedPool observed) {
                                 .allMatch(set -> set != null && hasClass(set)));
     }
 
-    /** The retained volumes of members that run again, which may have missed a change. */
+    /**
+     * Whether a PVC may have missed a change, because its member did not run. A member that stopped before it joined
+     * the pool leaves a PVC without labels.
+     */
+    boolean isReturning(Member member, PersistentVolumeClaim claim) {
+        return VolumeLabels.hasState(claim, State.Superseded)
+                || VolumeLabels.get(claim, VolumeLabels.STATE) == null && observed.isUnplaced(member.host());
+    }
+
     private Stream<PersistentVolumeClaim> returning() {
-        return observed.claims().values().stream().filter(claim -> VolumeLabels.hasState(claim, State.Superseded));
+        return Member.of(observed.pool()).stream()
+                .flatMap(member -> Stream.ofNullable(observed.claims().get(member.claim()))
+                        .filter(claim -> isReturning(member, claim)));
     }
 
     private Optional<Quantity> recordedSize() {

@@ -50,13 +50,13 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                 && Objects.equals(change.status().size(), wanted.membership().size());
         Stream<VolumeMark> running = shape.runningMembers().stream()
                 .flatMap(member -> Stream.ofNullable(observed.claims().get(member.claim()))
-                        .filter(claim -> isRecorded || !VolumeLabels.hasState(claim, State.Superseded))
+                        .filter(claim -> isRecorded || !new VolumeGoal(observed).isReturning(member, claim))
                         .map(claim -> {
                             boolean serves = placed.contains(member.pod()) && observed.isReady(member.host());
                             return of(claim, state(claim, serves, change.step()), wanted, member.cell() == 0);
                         }));
         Stream<VolumeMark> former = observed.volumes().formerClaims().stream()
-                .filter(claim -> !placed.isEmpty() && !placed.contains(podOf(claim)))
+                .filter(claim -> !placed.isEmpty() && !placed.contains(VolumeLabels.podOf(claim)))
                 .filter(claim -> wanted.poolID().equals(VolumeLabels.get(claim, VolumeLabels.POOL_ID)))
                 .map(claim -> of(claim, State.Superseded, wanted, false));
         return Stream.concat(running, former)
@@ -80,7 +80,7 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
         Map<String, String> labels = new TreeMap<>(claim.getMetadata().getLabels());
         labels.keySet().retainAll(Set.of(VolumeLabels.POOL, VolumeLabels.ZONE));
         labels.put(VolumeLabels.POOL_ID, pool.poolID());
-        labels.put(VolumeLabels.MEMBER, podOf(claim));
+        labels.put(VolumeLabels.MEMBER, VolumeLabels.podOf(claim));
         labels.put(VolumeLabels.STATE, state.name());
         Map<String, String> annotations = new TreeMap<>();
         annotations.put(
@@ -92,10 +92,6 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                     VolumeLabels.RECORD, claim.getMetadata().getAnnotations().get(VolumeLabels.RECORD));
         }
         return new VolumeMark(claim, labels, annotations);
-    }
-
-    private static String podOf(PersistentVolumeClaim claim) {
-        return claim.getMetadata().getName().substring(VolumeLabels.claimOf("").length());
     }
 
     private boolean isMissing() {

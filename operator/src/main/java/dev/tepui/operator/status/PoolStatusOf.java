@@ -248,8 +248,7 @@ public final class PoolStatusOf {
                             ? Fact.isTrue(ConditionType.RECONCILING, ConditionReason.CHANGING_MEMBERS, message)
                             : Fact.isTrue(ConditionType.STALLED, ConditionReason.CHANGE_BLOCKED, message));
         } else if (!plan.heldBack().isEmpty()) {
-            facts.add(Fact.isTrue(
-                    ConditionType.RECONCILING, ConditionReason.UPDATING, heldBack(plan) + awaitedRepairs(observed)));
+            facts.add(Fact.isTrue(ConditionType.RECONCILING, ConditionReason.UPDATING, heldBack(observed, plan)));
         } else if (!plan.volumes().expanding().isEmpty()) {
             facts.add(Fact.isTrue(
                     ConditionType.RECONCILING, ConditionReason.EXPANDING_VOLUMES, expanding(plan.volumes())));
@@ -280,11 +279,18 @@ public final class PoolStatusOf {
                         : " The members keep their current pods until you correct this.");
     }
 
-    private static String heldBack(PoolPlan plan) {
+    private static String heldBack(ObservedPool observed, PoolPlan plan) {
         String why = plan.nextWindow()
                 .map(window -> "Restarts wait for the maintenance window at " + window + ": ")
                 .orElse("A rolling restart is in progress. Waiting to restart: ");
-        return why + String.join(", ", plan.heldBack()) + ".";
+        return why + String.join(", ", plan.heldBack()) + "." + awaitedRepairs(observed) + troubles(observed);
+    }
+
+    /** Sentences about the pods and PVCs that cannot start, each after a space. */
+    private static String troubles(ObservedPool observed) {
+        return Stream.concat(observed.troubles().stream(), MissingVolumes.of(observed).stream())
+                .map(sentence -> " " + sentence)
+                .collect(Collectors.joining());
     }
 
     private static String awaitedRepairs(ObservedPool observed) {
@@ -333,12 +339,7 @@ public final class PoolStatusOf {
         String cells = wanted == 1 ? "1 cell" : wanted + " cells";
         return left > 0
                 ? "Replication groups are being rebalanced across " + cells + "; " + left + " left."
-                : Stream.of(
-                                List.of("Members are starting or stopping to scale the pool to " + cells + "."),
-                                observed.troubles(),
-                                MissingVolumes.of(observed))
-                        .flatMap(List::stream)
-                        .collect(Collectors.joining(" "));
+                : "Members are starting or stopping to scale the pool to " + cells + "." + troubles(observed);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.tepui.operator.model;
 
+import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
@@ -67,7 +68,7 @@ final class ModelChecks {
     }
 
     void beforeDeletion(PersistentVolumeClaim claim) {
-        String pod = claim.getMetadata().getName().substring("data-".length());
+        String pod = VolumeLabels.podOf(claim);
         String volume = claim.getSpec().getVolumeName();
         StatefulSet set = cluster.workloads.sets.get(pod.substring(0, pod.lastIndexOf('-')));
         if (volume == null || set == null || set.getSpec().getReplicas() == 0) {

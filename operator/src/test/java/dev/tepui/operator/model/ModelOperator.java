@@ -148,7 +148,10 @@ final class ModelOperator {
         }
         Map<String, MemberPod> pods = new TreeMap<>();
         workloads.pods.values().stream()
-                .filter(pod -> claims.containsKey(pod.claim()) || cachedSets.containsKey(pod.statefulSet()))
+                .filter(pod -> claims.containsKey(pod.claim())
+                        || cachedSets.containsKey(pod.statefulSet())
+                        || former.containsKey(pod.claim())
+                                && former.get(pod.claim()).isMarkedForDeletion())
                 .forEach(pod -> pods.put(pod.name, pod.observed()));
         PoolVolumes others = new PoolVolumes(List.copyOf(former.values()), supply(PoolShape.storageClass(pool)));
         return new ObservedPool(

@@ -24,4 +24,14 @@ class RandomChangesTest {
         assertThatCode(new RandomUser(445_810_601)::run).doesNotThrowAnyException();
         assertThatCode(new RandomUser(771_205_580)::run).doesNotThrowAnyException();
     }
+
+    @Test
+    void shouldReplaceTheVolumeOfAMemberThatStoppedBeforeItJoined() {
+        assertThatCode(new RandomUser(771_202_358)::run).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldNameAPendingClaimThatDelaysARollingRestart() {
+        assertThatCode(new RandomUser(771_207_193)::run).doesNotThrowAnyException();
+    }
 }
