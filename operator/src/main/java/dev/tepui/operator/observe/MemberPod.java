@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param crashing whether its process has crashed, as it does on a poison entry, and has not been ready since
  * @param trouble a sentence that explains why it does not serve; empty if it may just be starting
  * @param node the name of its node; null until it is scheduled
+ * @param created when it was created; null if that is unknown
  * @param deadline the end of its grace period; null unless it is being deleted
  */
 public record MemberPod(
@@ -33,6 +34,7 @@ public record MemberPod(
         boolean crashing,
         Optional<String> trouble,
         String node,
+        Instant created,
         Instant deadline) {
     private static final String REVISION = "controller-revision-hash";
     /** The waiting reasons of a container that is starting normally. */
@@ -65,9 +67,12 @@ public record MemberPod(
                 containers.stream().anyMatch(MemberPod::isCrashing),
                 PodDiagnosis.of(pod).map(what -> sentence(pod.getMetadata().getName() + " " + what)),
                 pod.getSpec() == null ? null : pod.getSpec().getNodeName(),
-                Optional.ofNullable(pod.getMetadata().getDeletionTimestamp())
-                        .map(Instant::parse)
-                        .orElse(null));
+                parse(pod.getMetadata().getCreationTimestamp()),
+                parse(pod.getMetadata().getDeletionTimestamp()));
+    }
+
+    private static Instant parse(String timeOrNull) {
+        return timeOrNull == null ? null : Instant.parse(timeOrNull);
     }
 
     /** Messages from Kubernetes may already end with a full stop. */

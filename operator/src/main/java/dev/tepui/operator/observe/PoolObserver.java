@@ -2,6 +2,7 @@ package dev.tepui.operator.observe;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.TableState;
+import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -109,7 +110,11 @@ public final class PoolObserver {
             Map<String, StatefulSet> statefulSets,
             KubernetesClient client) {
         PoolNames names = PoolNames.of(pool);
-        boolean needsAllPods = ZoneSelectors.overlap(pool) || PoolShape.of(pool).isChanging();
+        boolean needsAllPods = ZoneSelectors.overlap(pool)
+                || PoolShape.of(pool).isChanging()
+                || PoolShape.recorded(pool)
+                        .filter(state -> state.phase() == Phase.ReplacingVolume || state.phase() == Phase.Finishing)
+                        .isPresent();
         Map<Member, Pod> pods = new LinkedHashMap<>();
         for (Member member : Member.of(pool)) {
             StatefulSet zone = statefulSets.get(names.statefulSet(member.zone()));

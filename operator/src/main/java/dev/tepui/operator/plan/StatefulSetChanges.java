@@ -5,6 +5,7 @@ import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.DataVolume;
+import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.MemberChangePlan.Discard;
 import dev.tepui.operator.plan.MemberChangePlan.Recreate;
@@ -18,15 +19,17 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides the steps of a change that delete a StatefulSet or a PVC. Pure. */
 record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quantity volumeSize) {
     /**
      * The garbage collector orphans only the pods that it knows as dependents, and deletes the others. It must
-     * therefore have seen a StatefulSet adopt its pods before that is deleted again.
+     * therefore have seen a StatefulSet adopt or create its pods before that is deleted.
      */
     private static final Duration ADOPTION = Duration.ofSeconds(15);
 
@@ -102,9 +105,19 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
 
     /** The next step that gives a StatefulSet the present volume claim template. */
     Next recreate(StatefulSet set) {
-        String created = set.getMetadata().getCreationTimestamp();
+        Stream<Instant> podsCreated = PoolShape.of(observed.pool())
+                .podsOf(set.getMetadata().getName())
+                .stream()
+                .map(observed.pods()::get)
+                .filter(Objects::nonNull)
+                .map(MemberPod::created)
+                .filter(Objects::nonNull);
         boolean hasAdopted = ZoneRollout.asFound(set).isObserved()
-                && (created == null || !Instant.parse(created).plus(ADOPTION).isAfter(obstacles.now()));
+                && Stream.concat(
+                                Stream.ofNullable(set.getMetadata().getCreationTimestamp())
+                                        .map(Instant::parse),
+                                podsCreated)
+                        .noneMatch(created -> created.plus(ADOPTION).isAfter(obstacles.now()));
         return new Next(
                 hasAdopted && !set.isMarkedForDeletion() ? new Recreate(set) : new Wait(),
                 "Updating the volume claim template of " + set.getMetadata().getName() + ".");

@@ -9,6 +9,7 @@ final class ModelPod {
     final String name;
     final String zone;
     final String revision;
+    final Instant createdAt;
 
     /** The UID of its StatefulSet; null while it is orphaned. */
     String owner;
@@ -29,7 +30,8 @@ final class ModelPod {
 
     boolean isReady;
 
-    ModelPod(String name, String zone, String revision) {
+    ModelPod(String name, String zone, String revision, Instant createdAt) {
+        this.createdAt = createdAt;
         this.name = name;
         this.zone = zone;
         this.revision = revision;
@@ -57,6 +59,7 @@ final class ModelPod {
                 false,
                 Optional.ofNullable(unschedulable).map(reason -> name + " cannot be scheduled: " + reason + "."),
                 volume == null ? null : "node-" + zone,
+                createdAt,
                 deletedAt == null ? null : deletedAt.plusSeconds(60));
     }
 }

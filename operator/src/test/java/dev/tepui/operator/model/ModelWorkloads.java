@@ -195,7 +195,7 @@ final class ModelWorkloads {
         }
         if (pod == null && !volumes.claims.get("data-" + name).isMarkedForDeletion()) {
             String zone = set.getSpec().getTemplate().getSpec().getNodeName();
-            pods.put(name, new ModelPod(name, zone, revision));
+            pods.put(name, new ModelPod(name, zone, revision, cluster.now()));
             adopt(pods.get(name), set);
         }
     }

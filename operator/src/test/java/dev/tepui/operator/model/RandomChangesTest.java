@@ -34,4 +34,9 @@ class RandomChangesTest {
     void shouldNameAPendingClaimThatDelaysARollingRestart() {
         assertThatCode(new RandomUser(771_207_193)::run).doesNotThrowAnyException();
     }
+
+    @Test
+    void shouldKeepAStatefulSetThatHasJustCreatedAPod() {
+        assertThatCode(new RandomUser(583_204_824)::run).doesNotThrowAnyException();
+    }
 }

@@ -49,7 +49,8 @@ class DrainingZoneTest {
         Map<String, MemberPod> pods = homeless.stream()
                 .collect(Collectors.toMap(
                         pod -> pod,
-                        pod -> new MemberPod(null, false, false, true, false, false, Optional.empty(), null, null)));
+                        pod -> new MemberPod(
+                                null, false, false, true, false, false, Optional.empty(), null, null, null)));
         Set<String> ready = zones.stream()
                 .flatMap(zone -> Stream.of("default-" + zone + "-0", "default-" + zone + "-1"))
                 .collect(Collectors.toCollection(HashSet::new));

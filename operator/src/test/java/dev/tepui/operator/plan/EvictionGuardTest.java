@@ -21,7 +21,7 @@ class EvictionGuardTest {
             .build();
 
     private static MemberPod pod(boolean ready) {
-        return new MemberPod("1", ready, false, false, false, false, Optional.empty(), null, null);
+        return new MemberPod("1", ready, false, false, false, false, Optional.empty(), null, null, null);
     }
 
     private static int available(Set<String> responding, Set<String> ready, boolean thirdIsReadyForKubernetes) {

@@ -204,6 +204,7 @@ class OutageRolloutTest {
                             false,
                             Optional.empty(),
                             null,
+                            null,
                             null));
             responses.put(
                     member.host(),

@@ -113,6 +113,7 @@ final class SimulatedZone {
                 false,
                 Optional.empty(),
                 null,
+                null,
                 null);
     }
 

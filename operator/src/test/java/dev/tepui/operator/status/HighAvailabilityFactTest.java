@@ -100,6 +100,7 @@ class HighAvailabilityFactTest {
                                 false,
                                 Optional.empty(),
                                 "node-" + nodes.charAt(i),
+                                null,
                                 null));
             }
         }

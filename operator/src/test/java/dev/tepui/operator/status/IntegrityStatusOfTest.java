@@ -331,7 +331,7 @@ class IntegrityStatusOfTest {
                             : new NodeResponse.Ok<>(report(member, host)));
             pods.put(
                     Member.podOf(host),
-                    new MemberPod("1", true, false, false, false, false, Optional.empty(), null, null));
+                    new MemberPod("1", true, false, false, false, false, Optional.empty(), null, null, null));
         }
         return new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), pods);
     }
