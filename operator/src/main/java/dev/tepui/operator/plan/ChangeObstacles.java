@@ -55,6 +55,16 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
                 : Optional.of("Waiting for " + podsOf(unhealthy) + " to be ready." + troubles());
     }
 
+    /** A rollout has not counted on the arriving members, which may restart at the same time. */
+    Optional<String> restarting(Stream<Member> staying) {
+        ChangeSafety safety = new ChangeSafety(observed);
+        List<Member> released = staying.filter(member -> safety.isHealthy(member) && safety.mayRestart(member))
+                .toList();
+        return released.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Waiting for " + podsOf(released) + " to restart." + troubles());
+    }
+
     /** Fewer copies help only if the stand-in lacks a node. Without a volume for it, the member would get none. */
     boolean lacksNodeForStandIn() {
         MemberPod standIn =

@@ -65,7 +65,7 @@ record ChangeSafety(ObservedPool observed) {
     }
 
     /** Whether a member's StatefulSet may have released it for a restart. */
-    private boolean mayRestart(Member member) {
+    boolean mayRestart(Member member) {
         StatefulSet set =
                 observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
         if (set == null) {
@@ -82,13 +82,15 @@ record ChangeSafety(ObservedPool observed) {
     }
 
     /**
-     * A rollout counts the members of the zones, so it would overlook a stand-in and a volume that is being deleted.
+     * A rollout counts the members of the zones, so it would overlook a stand-in, a move that begins and a volume that
+     * is being deleted.
      */
     boolean allowsRestarts(MemberChangePlan change) {
         PoolShape shape = PoolShape.of(observed.pool());
         String standIn = shape.standInHost();
-        boolean discards = change.step() instanceof MemberChangePlan.Discard;
-        return !discards
+        boolean changesVoters =
+                change.step() instanceof MemberChangePlan.Discard || change.step() instanceof MemberChangePlan.Move;
+        return !changesVoters
                 && !awaitsMoreCopies(shape)
                 && (shape.replacing() == null
                         || observed.isUnplaced(standIn)

@@ -60,6 +60,7 @@ final class MemberMovePlanner {
             return obstacles
                     .notStarted(arriving)
                     .or(() -> obstacles.unhealthy(needed(goal).filter(former::contains)))
+                    .or(() -> obstacles.restarting(goal.stream().filter(former::contains)))
                     .filter(obstacle -> placement.change() == null)
                     .map(obstacle -> change.await(goesOn ? Phase.Starting : Phase.Returning, obstacle))
                     .orElseGet(

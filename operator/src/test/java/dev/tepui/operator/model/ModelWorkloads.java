@@ -97,6 +97,7 @@ final class ModelWorkloads {
     void deletePod(String name, String actor) {
         ModelPod pod = pods.get(name);
         if (pod != null && pod.deletedAt == null) {
+            cluster.note("STOP " + name + " by " + actor);
             cluster.checks.beforeStop(pod, actor);
             pod.deletedAt = cluster.now();
         }

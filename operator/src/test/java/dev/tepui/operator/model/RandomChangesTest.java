@@ -39,4 +39,9 @@ class RandomChangesTest {
     void shouldKeepAStatefulSetThatHasJustCreatedAPod() {
         assertThatCode(new RandomUser(583_204_824)::run).doesNotThrowAnyException();
     }
+
+    @Test
+    void shouldMoveNoReplicaWhileARestartIsReleased() {
+        assertThatCode(new RandomUser(295_715_855)::run).doesNotThrowAnyException();
+    }
 }
