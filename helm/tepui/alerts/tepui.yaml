@@ -242,6 +242,18 @@ groups:
             A replication group rejects writes that add data if a majority of its members is low on space. Expand the
             volumes now.
           runbook_url: "docs/monitoring.md#tepuidiskalmostfull"
+      - alert: TepuiBlockCacheTooSmall
+        expr: tepui_store_needed_memory_bytes and tepui_store_index_bytes > tepui_store_index_capacity_bytes
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Member {{ $labels.namespace }}/{{ $labels.pod }} needs {{ $value | humanize1024 }}B of memory for its data
+          description: >-
+            Its index and filter blocks do not fit the block cache, so reading an item takes several disk reads. Raise
+            the memory, or add the cells that the pool's condition MemoryLow names.
+          runbook_url: "docs/monitoring.md#tepuiblockcachetoosmall"
       - alert: TepuiVectorMemoryFillsUp
         expr: tepui_vector_memory_bytes > 0.8 * tepui_vector_memory_limit_bytes
         for: 10m

@@ -525,6 +525,27 @@ tests:
               description: Members with faster disks take over if they have quorum. Check the volume and its node.
               runbook_url: docs/monitoring.md#tepuidiskunresponsive
 
+  - name: block cache
+    interval: 1m
+    input_series:
+      - series: tepui_store_index_bytes{namespace="shop", pod="default-a-0"}
+        values: 190x9 210x80
+      - series: tepui_store_index_capacity_bytes{namespace="shop", pod="default-a-0"}
+        values: 200x90
+      - series: tepui_store_needed_memory_bytes{namespace="shop", pod="default-a-0"}
+        values: 2147483648x90
+    alert_rule_test:
+      - eval_time: 60m
+        alertname: TepuiBlockCacheTooSmall
+        exp_alerts: []
+      - eval_time: 80m
+        alertname: TepuiBlockCacheTooSmall
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, pod: default-a-0}
+            exp_annotations:
+              summary: Member shop/default-a-0 needs 2GiB of memory for its data
+              description: Its index and filter blocks do not fit the block cache, so reading an item takes several disk reads. Raise the memory, or add the cells that the pool's condition MemoryLow names.
+              runbook_url: docs/monitoring.md#tepuiblockcachetoosmall
   - name: vectors
     interval: 1m
     input_series:

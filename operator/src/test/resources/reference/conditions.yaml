@@ -161,6 +161,10 @@ reasons:
     StoragePool: StorageUnresponsive=True
     action: Check the IOPS and throughput limits of the volume, and the other workloads on its node.
     see: disks.md#slow-and-stalled-disks
+  BlockCacheTooSmall:
+    StoragePool: MemoryLow=True
+    action: Set the memory or the cells that the message names.
+    see: sizing.md#data-per-member
   SingleCopy:
     StoragePool: HighlyAvailable=False
     Table: HighlyAvailable=False

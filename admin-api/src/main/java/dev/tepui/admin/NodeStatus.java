@@ -29,6 +29,7 @@ import java.util.List;
  * @param ready whether the node can serve requests: it is bootstrapped, and every local group has a known leader and is
  *     caught up
  * @param notReady the reasons why the node is not ready; null if it is ready
+ * @param indexMemory whether the store's index and filter blocks fit its cache; null if the node does not report it
  */
 public record NodeStatus(
         String node,
@@ -54,7 +55,8 @@ public record NodeStatus(
         IntegrityState integrity,
         List<Group> groups,
         Restrictions restrictions,
-        List<String> notReady) {
+        List<String> notReady,
+        IndexMemory indexMemory) {
 
     /** Number of the group that holds the catalogue of tables. */
     public static final int CATALOGUE_GROUP = -1;
@@ -105,6 +107,14 @@ public record NodeStatus(
      * @param fault {@code slow} or {@code stalled}; null if it is healthy, and from earlier releases
      */
     public record Disk(long totalBytes, long freeBytes, boolean low, String fault) {}
+
+    /**
+     * The index and filter blocks of a node's store. If they exceed the capacity, a read takes several disk reads.
+     *
+     * @param capacityBytes the part of the block cache that they may use
+     * @param neededMemoryBytes the memory limit at which they would fit with room to grow, in whole GiB
+     */
+    public record IndexMemory(long bytes, long capacityBytes, long neededMemoryBytes) {}
 
     /**
      * A node's load in the last minute, and its capacity. Units are counted where a request enters the pool, so only

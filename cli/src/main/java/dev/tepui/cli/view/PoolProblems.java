@@ -35,6 +35,7 @@ final class PoolProblems {
                     ConditionType.QUORUM_LOST,
                     ConditionType.POISON_ENTRY,
                     ConditionType.STORAGE_LOW,
+                    ConditionType.MEMORY_LOW,
                     ConditionType.STORAGE_UNRESPONSIVE,
                     ConditionType.STORAGE_FAILING,
                     ConditionType.DATA_DAMAGED,

@@ -261,6 +261,7 @@ public final class PoolStatusOf {
         PoisonEntryStatusOf.fact(observed.pool(), plan.poisonEntries()).ifPresent(facts::add);
         StorageLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
         DiskFaultFact.of(observed).ifPresent(facts::add);
+        MemoryLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
         HighAvailabilityFact.ofPool(observed, ready).ifPresent(facts::add);
         ObjectStoreFact.of(observed).ifPresent(facts::add);
         facts.add(AwsAccessFact.of(observed.pool().getSpec(), observed.statuses()));

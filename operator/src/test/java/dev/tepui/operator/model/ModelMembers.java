@@ -172,6 +172,7 @@ final class ModelMembers {
                 null,
                 replicasOf(member.host()),
                 null,
+                null,
                 null));
     }
 

@@ -343,6 +343,7 @@ public final class FakeNodeClient implements NodeClient {
                 null,
                 List.of(),
                 null,
+                null,
                 null);
     }
 

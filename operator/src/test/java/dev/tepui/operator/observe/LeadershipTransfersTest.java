@@ -47,7 +47,7 @@ class LeadershipTransfersTest {
                 new NodeStatus.Group(0, role, null, 1, 1, 1, null));
         NodeStatus member = new NodeStatus(
                 "a", "a", "default", true, "id", ready, "0.1", null, null, null, null, null, null, null, null, null,
-                null, null, null, null, null, groups, null, null);
+                null, null, null, null, null, groups, null, null, null);
         return leadershipTransfers.isInFlight(new ObservedPool(
                 pool,
                 Map.of(),

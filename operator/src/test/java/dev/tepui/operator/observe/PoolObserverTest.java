@@ -13,7 +13,7 @@ class PoolObserverTest {
     private static NodeResponse<NodeStatus> responds(boolean ready) {
         return new NodeResponse.Ok<>(new NodeStatus(
                 "a", "a", "default", true, "id", ready, "0.1", null, null, null, null, null, null, null, null, null,
-                null, null, null, null, null, List.of(), null, null));
+                null, null, null, null, null, List.of(), null, null, null));
     }
 
     /** Otherwise a pool that has permanently lost two zones could not be deleted. */

@@ -157,7 +157,7 @@ class BootstrapCorrectionTest {
                     "data-default-" + zone + "-0",
                     new NodeResponse.Ok<>(new NodeStatus(
                             "n", zone, "default", formed, null, false, "1", null, null, null, null, null, null, null,
-                            null, null, null, null, null, null, null, List.of(), null, null)));
+                            null, null, null, null, null, null, null, List.of(), null, null, null)));
         }
     }
 

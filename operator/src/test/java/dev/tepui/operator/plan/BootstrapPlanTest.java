@@ -220,7 +220,7 @@ class BootstrapPlanTest {
         NodeStatus.Placement placement = new NodeStatus.Placement(0, members, 1, null, List.of(), null, null);
         return new NodeResponse.Ok<>(new NodeStatus(
                 "n", "a", "default", false, null, false, "1", null, null, null, null, null, null, placement, null, null,
-                null, null, null, null, null, List.of(), null, null));
+                null, null, null, null, null, List.of(), null, null, null));
     }
 
     private static ObservedPool asking(StoragePool pool, Map<String, NodeResponse<NodeStatus>> members) {

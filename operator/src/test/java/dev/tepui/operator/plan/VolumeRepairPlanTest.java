@@ -42,7 +42,7 @@ class VolumeRepairPlanTest {
                 host,
                 new NodeResponse.Ok<>(new NodeStatus(
                         host, host, "default", true, "id", ready, "0.1", null, null, null, null, null, null, null, null,
-                        null, null, null, null, null, null, List.of(), null, null)));
+                        null, null, null, null, null, null, List.of(), null, null, null)));
     }
 
     private void loses(String host) {

@@ -54,7 +54,7 @@ class VolumeSizePlanTest {
                 member,
                 new NodeResponse.Ok<>(new NodeStatus(
                         member, "a", "default", true, "id", true, "0.1", null, disk, null, null, null, null, null, null,
-                        null, null, null, null, null, null, List.of(), null, null)));
+                        null, null, null, null, null, null, List.of(), null, null, null)));
     }
 
     private VolumeSizePlan decide(String size, PoolStorageGrowth growth) {

@@ -139,6 +139,22 @@ class MemberReportsTest {
     }
 
     @Test
+    void shouldAdviseMemoryOrCellsWhenIndexBlocksExceedTheCache() {
+        String memory =
+                "\"indexMemory\": {\"bytes\": %d, \"capacityBytes\": 100, \"neededMemoryBytes\": 2147483648}, \"disk\"";
+
+        assertThat(Conditions.find(
+                        reconcile(COMPLIANT.replace("\"disk\"", memory.formatted(100))), ConditionType.MEMORY_LOW))
+                .isEmpty();
+        assertThat(Conditions.find(
+                                reconcile(COMPLIANT.replace("\"disk\"", memory.formatted(190))),
+                                ConditionType.MEMORY_LOW)
+                        .orElseThrow()
+                        .getMessage())
+                .contains("default-b-0", "spec.resources to 2Gi, or spec.cells to 3.");
+    }
+
+    @Test
     void shouldNameTheMemberWhoseDiskIsStalledOrSlow() {
         Map.of("stalled", "DiskStalled", "slow", "DiskSlow").forEach((fault, reason) -> {
             String report = COMPLIANT.replace("\"low\": false", "\"fault\": \"" + fault + "\"");

@@ -43,6 +43,7 @@ import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.catalogue.BulkPut;
@@ -117,7 +118,7 @@ public final class BackgroundWork implements AutoCloseable {
             RegionWork.Dependencies regions) {}
 
     /** A store and the control of its compactions. */
-    public record Storage(Store store, Compactions compactions) {}
+    public record Storage(Store store, Compactions compactions, SyncDelays syncs) {}
 
     /**
      * The configured limits.
@@ -213,7 +214,8 @@ public final class BackgroundWork implements AutoCloseable {
         add(tableScaling(pool, runner));
         add(new VectorLoader(pool.vectors(), runner));
         add(new SpaceReclamation(parts.storage().store(), pool.resourcePressure()::disk, runner));
-        add(new CompactionPacer(parts.storage().compactions(), pool.resourcePressure()::disk, runner));
+        add(new CompactionPacer(
+                parts.storage().compactions(), parts.storage().syncs(), pool.resourcePressure()::disk, runner));
         JobScheduler.Parts jobParts = jobParts(parts);
         crashGuard = new CrashGuard(jobParts, parts.attempts());
         add(new JobScheduler(jobParts, works(parts, limits, crashGuard)));

@@ -1,8 +1,10 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.consensus.raft.LogSalvage;
 import dev.tepui.storage.group.consensus.raft.PoolIdentity;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
@@ -30,6 +32,7 @@ import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.damage.Quarantine;
 import dev.tepui.storage.pool.membership.NodeDirectory;
+import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
@@ -38,6 +41,7 @@ import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.ThreadCounts;
 import java.io.File;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -57,6 +61,7 @@ final class DataFiles implements Engines {
     private final NodeTls tls;
     private final ShutdownSequence closing = new ShutdownSequence();
     private final RocksStore store;
+    private final IndexMemoryMeter indexMemory;
     private final RaftConsensus consensus;
 
     DataFiles(Configuration configuration, NodeDirectory directory, KeyRing ring, Placements placements, NodeTls tls) {
@@ -67,6 +72,7 @@ final class DataFiles implements Engines {
         this.memory = MemoryBudget.ofThisProcess(
                 configuration.memoryBytes(), RaftConsensus.LOG_MEMORY_BYTES, configuration.vectorMemoryPercent());
         store = closing.add(openStore());
+        indexMemory = new IndexMemoryMeter(memory, store::indexBytes);
         try {
             consensus = closing.add(openConsensus(placements));
         } catch (RuntimeException failure) {
@@ -154,6 +160,11 @@ final class DataFiles implements Engines {
     }
 
     @Override
+    public SyncDelays syncDelays() {
+        return consensus.syncDelays();
+    }
+
+    @Override
     public Consensus consensus() {
         return consensus;
     }
@@ -177,6 +188,11 @@ final class DataFiles implements Engines {
     @Override
     public List<EncryptedFiles> encryptedFiles() {
         return List.of(store.encryptedFiles(), consensus.encryptedLog());
+    }
+
+    @Override
+    public Optional<NodeStatus.IndexMemory> indexMemory() {
+        return indexMemory.latest();
     }
 
     @Override
@@ -211,6 +227,9 @@ final class DataFiles implements Engines {
         consensus.purge().pauseWhile(new Quarantine(directory.incidents())::hasUnreadableStore);
         consensus.purge().purgeEarlyWhile(isLow);
         tls.watch(scheduler, consensus::renewConnections);
+        PeriodicTask measuring = indexMemory.task(scheduler);
+        closing.add(measuring::close);
+        measuring.startNow();
         NativeHeapTrimmer.task(memory.totalBytes(), scheduler).ifPresent(trimming -> {
             closing.add(trimming::close);
             trimming.start();

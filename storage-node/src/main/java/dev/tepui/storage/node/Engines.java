@@ -1,7 +1,9 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
@@ -12,6 +14,7 @@ import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 
@@ -26,6 +29,9 @@ public interface Engines extends AutoCloseable {
 
     /** Returns the control of the store's compactions. */
     Compactions compactions();
+
+    /** Returns the delays of the Raft log's syncs. */
+    SyncDelays syncDelays();
 
     /** Returns the consensus engine. */
     Consensus consensus();
@@ -45,6 +51,11 @@ public interface Engines extends AutoCloseable {
     /** Returns the files that the scrubber checks. */
     default List<VerifiableFiles> verifiableFiles() {
         return List.of();
+    }
+
+    /** Returns whether the store's index and filter blocks fit its cache, if that is known. Non-blocking. */
+    default Optional<NodeStatus.IndexMemory> indexMemory() {
+        return Optional.empty();
     }
 
     /** Returns the members to which this one is connected without TLS. */

@@ -1,5 +1,7 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.group.consensus.raft.RaftConsensus;
+import dev.tepui.storage.group.store.rocksdb.StoreLimits;
 import java.util.Optional;
 
 /**
@@ -43,6 +45,7 @@ public record MemoryBudget(
     static final long STACKS_BYTES = 32L << 20;
     static final long REST_BYTES = 152L << 20;
 
+    private static final long GIBIBYTE = 1L << 30;
     private static final long STORE_MIN_BYTES = 64L << 20;
     private static final long WRITE_BUFFER_MAX_BYTES = 256L << 20;
 
@@ -86,6 +89,23 @@ public record MemoryBudget(
 
     private static long percent(long bytes, int percent) {
         return bytes / 100 * percent;
+    }
+
+    long indexCapacityBytes() {
+        return StoreLimits.indexCapacityBytes(storeCacheBytes, writeBufferBytes);
+    }
+
+    /** Returns the least total, in whole GiB, at which index and filter blocks use at most 80% of their capacity. */
+    long totalForIndexes(long indexBytes) {
+        int vectorPercent = Math.clamp(Math.round(100.0 * vectorBytes / totalBytes), 0, VECTOR_PERCENT_MAX);
+        long total = GIBIBYTE;
+        while (0.8
+                        * of(total, total / 4, RaftConsensus.LOG_MEMORY_BYTES, vectorPercent)
+                                .indexCapacityBytes()
+                < indexBytes) {
+            total += GIBIBYTE;
+        }
+        return total;
     }
 
     /** Returns a warning for the administrator if the parts exceed the total. */

@@ -206,7 +206,7 @@ public final class Node implements AutoCloseable {
                 objectStores,
                 engines.openScratch(),
                 new AttemptJournal(directory.attempts()),
-                new BackgroundWork.Storage(engines.store(), engines.compactions()),
+                new BackgroundWork.Storage(engines.store(), engines.compactions(), engines.syncDelays()),
                 counters.archives(),
                 new ImportExportContext(
                         model::join,
@@ -296,6 +296,7 @@ public final class Node implements AutoCloseable {
     private void addStatusSections(StatusReport status) {
         status.add(StatusSections.poolVersion(work.versionUpgrader()::state));
         status.add(StatusSections.disk(pool.resourcePressure()::disk, engines.consensus()::diskHealth));
+        status.add(report -> engines.indexMemory().ifPresent(memory -> report.put("indexMemory", memory)));
         status.add(StatusSections.load(load::load));
         status.add(StatusSections.objectStore(this::objectStore, pool.tables()::current));
         status.add(StatusSections.restrictions(

@@ -4,6 +4,7 @@ import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.node.metrics.AdmissionMetrics;
 import dev.tepui.storage.node.metrics.HotKeyMetrics;
+import dev.tepui.storage.node.metrics.IndexMemoryMetrics;
 import dev.tepui.storage.node.metrics.MigrationMetrics;
 import dev.tepui.storage.node.metrics.NodeMetrics;
 import dev.tepui.storage.node.metrics.RecoveryMetrics;
@@ -45,6 +46,7 @@ record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, Boo
                 pool.clock()::ownAheadMillis,
                 Node.version())));
         metrics.register(new WritePathMetrics(statistics.writePath()));
+        metrics.register(new IndexMemoryMetrics(engines::indexMemory));
         metrics.register(new StoppedGroupMetrics(pool.poisonEntries()::stops));
         metrics.register(new AdmissionMetrics(pool.router().admission()));
         metrics.register(new TableSizeMetrics(

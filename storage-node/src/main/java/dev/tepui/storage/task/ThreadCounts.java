@@ -17,6 +17,11 @@ public record ThreadCounts(int cpus, long heapBytes) {
         return forCpus(Runtime.getRuntime().availableProcessors());
     }
 
+    /** The CPUs for which the writes in flight are sized. The serial stages of a write cannot use more. */
+    public static int writeCpus(int cpus) {
+        return Math.clamp(Integer.highestOneBit(cpus), 2, 8);
+    }
+
     /** The threads for small reads, which mostly wait for the disk. As many again prefetch items for writes. */
     public int smallReads() {
         return Math.clamp(Math.min(16L * cpus, scaleByHeap(32)), 32, 256);

@@ -78,6 +78,8 @@ public enum ConditionReason {
     DISK_STALLED("DiskStalled"),
     /** Reads and syncs on the disk of a member have recently taken 100 ms or longer. */
     DISK_SLOW("DiskSlow"),
+    /** The index and filter blocks of a member's data do not fit its block cache. */
+    BLOCK_CACHE_TOO_SMALL("BlockCacheTooSmall"),
     /** The pool has one zone, and so one copy of its data. */
     SINGLE_COPY("SingleCopy"),
     /** So many members of a cell run on one node that the others have no quorum without them. */

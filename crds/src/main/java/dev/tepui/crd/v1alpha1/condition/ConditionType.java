@@ -21,6 +21,8 @@ public enum ConditionType {
     HIGHLY_AVAILABLE("HighlyAvailable"),
     /** True while the volume of a member is almost full; absent otherwise. */
     STORAGE_LOW("StorageLow"),
+    /** True while a member has too little memory for the size of its data; absent otherwise. */
+    MEMORY_LOW("MemoryLow"),
     /** True while a member reports that its disk is stalled or slow; absent otherwise. */
     STORAGE_UNRESPONSIVE("StorageUnresponsive"),
     /** True while the volume of a member counts as a failing disk; absent otherwise. */

@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.admission.Costs;
@@ -14,40 +15,51 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Keeps the store's flushes and compactions within the background budget. They get half of it, and exponentially more
- * as they fall behind, so that writes never stall because of this limit.
+ * Reports the state of the store and its volume to the background budget, and keeps flushes and compactions within that
+ * budget. They get exponentially more as they fall behind, so that writes never stall because of this limit.
  */
 public final class CompactionPacer implements Worker {
     private static final long PERIOD_MILLIS = 200;
-    private static final double BYTES_PER_CPU_SECOND = Pacer.BYTES_PER_MICRO * 1e6;
-    private static final double SHARE = 0.5;
+
+    /** A compaction reads each byte that it writes, and the cost of the two is that of one written byte. */
+    private static final int TRANSFERS = 2;
+
+    private static final double CPU_SHARE = 0.5;
     private static final double URGENT_FACTOR = 64;
+    private static final double URGENT_CYCLES = 2.5;
 
     /** The purge of the Raft log, and some commands, wait for a flush. */
-    private static final double FLUSH_FACTOR = 4;
+    private static final double FLUSH_FACTOR = 2;
+
+    /** The rate that a backlog of one cycle gets on a congested volume. */
+    private static final double DISK_FLOOR_BYTES_PER_SECOND = 10e6;
+
+    private static final double DISK_FACTOR_PER_CYCLE = 3;
 
     private final Compactions compactions;
+    private final SyncDelays syncs;
     private final Supplier<Disk> disk;
     private final BackgroundBudget budget;
     private final PeriodicTask task;
 
     // Accessed by one run at a time.
-    private long writtenBytes;
+    private long transferredBytes;
     private double factor = Double.POSITIVE_INFINITY;
+    private boolean isActive;
 
-    public CompactionPacer(Compactions compactions, Supplier<Disk> disk, BackgroundRunner runner) {
+    public CompactionPacer(Compactions compactions, SyncDelays syncs, Supplier<Disk> disk, BackgroundRunner runner) {
         this.compactions = compactions;
+        this.syncs = syncs;
         this.disk = disk;
         this.budget = runner.budget();
         // RocksDB holds the lock of its properties during some disk operations, which must not block the timer.
         Executor thread = runner.lane("compaction-pacing", 1);
-        this.task = new PeriodicTask(
-                "compaction-pacing",
-                PERIOD_MILLIS,
-                runner,
-                () -> budget.isLimited() || Double.isFinite(factor)
-                        ? CompletableFuture.runAsync(this::adapt, thread)
-                        : CompletableFuture.completedFuture(null));
+        this.task = new PeriodicTask("compaction-pacing", PERIOD_MILLIS, runner, () -> {
+            boolean isCongested = syncs.pollCongestion();
+            return isActive || isCongested || budget.isLimited() || compactions.transferredBytes() != transferredBytes
+                    ? CompletableFuture.runAsync(() -> adapt(isCongested), thread)
+                    : CompletableFuture.completedFuture(null);
+        });
     }
 
     @Override
@@ -55,22 +67,35 @@ public final class CompactionPacer implements Worker {
         task.start();
     }
 
-    private void adapt() {
-        long written = compactions.writtenBytes();
-        budget.charge(Work.COMPACTION, Costs.ofBytes(written - writtenBytes), factor);
-        writtenBytes = written;
-        factor = budget.isLimited() && !disk.get().nearlyLow()
-                ? factorOf(compactions.backlog())
-                : Double.POSITIVE_INFINITY;
-        compactions.limit(
-                (long) Math.min(Compactions.UNLIMITED, factor * SHARE * budget.cpus() * BYTES_PER_CPU_SECOND));
+    private void adapt(boolean isCongested) {
+        long bytes = compactions.transferredBytes() - transferredBytes;
+        transferredBytes += bytes;
+        Compactions.Backlog backlog = compactions.backlog();
+        budget.charge(Work.COMPACTION, Costs.ofBytes(bytes / TRANSFERS), factor);
+        budget.recordStore(bytes, isCongested, backlog.cycles());
+        factor = budget.isLimited() ? cpuFactor(backlog) : Double.POSITIVE_INFINITY;
+        double byCpu = factor * CPU_SHARE * budget.cpus() * TRANSFERS * Pacer.BYTES_PER_MICRO * 1e6;
+        double byDisk = Math.max(budget.compactionBytesPerSecond(), diskFloor(backlog));
+        // Compactions free space.
+        double limit = disk.get().nearlyLow() ? Double.POSITIVE_INFINITY : Math.min(byCpu, byDisk);
+        compactions.limit((long) Math.min(Compactions.UNLIMITED, limit));
+        isActive = Double.isFinite(limit) || budget.dependsOnStore();
     }
 
-    /** Returns how many times their usual share the store's flushes and compactions get. */
-    static double factorOf(Compactions.Backlog backlog) {
-        return backlog.urgency() >= 1
+    /** Returns how many times their usual share of the CPU flushes and compactions get. */
+    static double cpuFactor(Compactions.Backlog backlog) {
+        double urgency = Math.max(backlog.flushUrgency(), (backlog.cycles() - 1) / (URGENT_CYCLES - 1));
+        return urgency >= 1
                 ? Double.POSITIVE_INFINITY
-                : Math.pow(URGENT_FACTOR, backlog.urgency()) * (backlog.isFlushing() ? FLUSH_FACTOR : 1);
+                : Math.pow(URGENT_FACTOR, urgency) * (backlog.isFlushing() ? FLUSH_FACTOR : 1);
+    }
+
+    /** Returns their least bytes per second. It reaches a cloud volume's bandwidth only when clients are throttled. */
+    static double diskFloor(Compactions.Backlog backlog) {
+        return backlog.flushUrgency() >= 1
+                ? Double.POSITIVE_INFINITY
+                : DISK_FLOOR_BYTES_PER_SECOND
+                        * Math.pow(DISK_FACTOR_PER_CYCLE, Math.max(backlog.cycles() - 1, 2 * backlog.flushUrgency()));
     }
 
     /** Stops the task. Closing the store removes the limit. */

@@ -9,6 +9,7 @@ import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.task.OperationalException;
@@ -70,7 +71,12 @@ public record StoredGroup(Store store, Shard shard) {
         store.write(begin);
         store.flush();
 
-        store.write(deletion(GroupRanges.of(replaced, store)));
+        // Files above a range tombstone cannot enter the last level, and compactions would rewrite them in each.
+        List<Store.Range> occupied = GroupRanges.of(replaced, store).stream()
+                .filter(this::mayHaveEntries)
+                .toList();
+        store.dropFiles(occupied);
+        store.write(deletion(occupied));
         store.importFiles(directory, manifest.files());
 
         WriteBatch end = new WriteBatch();
@@ -78,6 +84,14 @@ public record StoredGroup(Store store, Shard shard) {
         end.delete(Family.META, StoreLayout.importing(shard.group()));
         store.write(end);
         store.flush();
+    }
+
+    private boolean mayHaveEntries(Store.Range range) {
+        try (Cursor entries = store.scan(range.family(), range.from(), range.to(), true)) {
+            return entries.next();
+        } catch (StoreException unreadable) {
+            return true;
+        }
     }
 
     /** Durable on return. */

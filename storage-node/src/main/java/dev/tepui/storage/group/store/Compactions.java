@@ -9,16 +9,22 @@ public interface Compactions {
      * How far the store is behind.
      *
      * @param isFlushing whether a full memtable is being written
-     * @param urgency from 0, while nothing is overdue, to 1, shortly before writes would stall
+     * @param flushUrgency from 0 to 1, shortly before writes would wait for that flush
+     * @param cycles the compactions that are due. A cycle is the work that one full level 0 causes in all levels, so a
+     *     store that keeps up has at most one, whatever its size
      */
-    record Backlog(boolean isFlushing, double urgency) {}
+    record Backlog(boolean isFlushing, double flushUrgency, double cycles) {
+        public static final Backlog NONE = new Backlog(false, 0, 0);
+    }
 
     /** Returns the current backlog. */
     Backlog backlog();
 
-    /** Returns the bytes that flushes and compactions have written since the store was opened. */
-    long writtenBytes();
+    /**
+     * Returns the bytes that flushes and compactions have read and written since the store was opened. Non-blocking.
+     */
+    long transferredBytes();
 
-    /** Sets the bytes that they may write per second. Flushes go first. */
+    /** Sets the bytes that they may read and write per second. Flushes go first. */
     void limit(long bytesPerSecond);
 }

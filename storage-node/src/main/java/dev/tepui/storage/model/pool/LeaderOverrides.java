@@ -28,6 +28,9 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
      */
     private static final double BUSY = 0.3;
 
+    /** The serial stages of a leader's writes saturate at about this many CPUs, so more do not raise that threshold. */
+    private static final double CPUS_MAX = 4;
+
     /** The receiving member must stay clearly less loaded, including that group, because loads are never exact. */
     private static final double IMPROVEMENT_FACTOR = 0.85;
 
@@ -75,8 +78,11 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
     /**
      * Returns the next overrides. It spreads the leaders of each busy cell, and removes the overrides that are ignored
      * or whose cell is lightly loaded. Nothing changes while groups move.
+     *
+     * @param cpus the CPUs of a member, of which the loads are shares
      */
-    public LeaderOverrides next(Placement placement, GroupLoads loads) {
+    public LeaderOverrides next(Placement placement, GroupLoads loads, double cpus) {
+        double busy = BUSY * Math.min(1, CPUS_MAX / cpus);
         if (placement.planned() != null || placement.hasMoves()) {
             return this;
         }
@@ -88,10 +94,10 @@ public record LeaderOverrides(SortedMap<Integer, Shift> shifts) {
         kept.entrySet()
                 .removeIf(entry -> !isInForce(placement, entry.getKey(), entry.getValue())
                         || entry.getValue().cell() >= carried.length
-                        || carried[entry.getValue().cell()] < BUSY / 2);
+                        || carried[entry.getValue().cell()] < busy / 2);
 
         for (int cell = 0; cell < carried.length; cell++) {
-            while (carried[cell] > BUSY) {
+            while (carried[cell] > busy) {
                 var shift = new LeaderOverrides(kept).nextOverride(placement, loads, cell);
                 if (shift.isEmpty()) {
                     break;

@@ -350,6 +350,12 @@ public enum Metric {
     STORE_PENDING_COMPACTION_BYTES(
             "tepui_store_pending_compaction_bytes",
             "Estimated size of the data that the store's compactions must rewrite to catch up."),
+    STORE_INDEX_BYTES("tepui_store_index_bytes", "Size of the index and filter blocks of the store's files."),
+    STORE_INDEX_CAPACITY_BYTES(
+            "tepui_store_index_capacity_bytes", "The part of the block cache that index and filter blocks may use."),
+    STORE_NEEDED_MEMORY_BYTES(
+            "tepui_store_needed_memory_bytes",
+            "The memory limit, in whole GiB, at which index and filter blocks fit the block cache with room to grow."),
     STORE_DISK_BYTES("tepui_store_disk_bytes", "Size of the store's files."),
     STORE_FAMILY_DISK_BYTES(
             "tepui_store_family_disk_bytes",

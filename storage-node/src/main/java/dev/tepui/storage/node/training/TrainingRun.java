@@ -10,8 +10,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,11 @@ public final class TrainingRun {
     private void run(Duration duration) throws IOException, InterruptedException, ExecutionException {
         Files.createDirectories(directory.resolve("objects"));
         Files.writeString(directory.resolve("access.json"), TrainingRequests.ACCESS_FILE);
+        byte[] key = new byte[32];
+        new SecureRandom().nextBytes(key);
+        Files.write(
+                Files.createDirectories(directory.resolve("keys")).resolve("training"),
+                Base64.getEncoder().encode(key));
         List<Node> nodes = ZONES.stream()
                 .map(zone -> Configuration.from(environment(zone)))
                 .map(configuration -> NodeOpener.open(configuration, RequestWarmUp.of(configuration)))
@@ -135,6 +142,7 @@ public final class TrainingRun {
         // Transactions across groups have their own code.
         environment.put("TEPUI_GROUPS", "3");
         environment.put("TEPUI_WARM_UP_SECONDS", "1");
+        environment.put("TEPUI_ENCRYPTION_DIR", directory.resolve("keys").toString());
         // One member has neither authentication nor TLS, so that the profiles cover both modes.
         if (!zone.equals(ZONES.getLast())) {
             environment.put(

@@ -263,6 +263,7 @@ public final class Admission {
             state.window.advance(elapsed, delays.lightDelay(), state.pace.windowMin());
             state.pace.advance(elapsed, delays, areCpusBusy, hadSmallestWindow);
         }
+        gates.get(Gate.PROPOSALS).pace.limitTo(budget.clientWriteCpus());
         hasLightTables = delays.light() > 0;
         usage.advance(elapsed);
         budget.advance(elapsed, delays, hasWaitingRequests());

@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The share of a member that all background work together may use, in CPUs. It is unlimited while the member has no
  * client requests. Otherwise it halves while they are delayed, grows while they are not, and has a floor. Work pays for
- * each small step, see {@link Costs}, and waits until the budget has covered it. Thread-safe.
+ * each small step, see {@link Costs}, and waits until the budget has covered it. The same cost counts against the
+ * {@link DiskBudget}, and against the {@link WriteThrottle} if the work writes items. Thread-safe.
  */
 public final class BackgroundBudget {
     static final double FLOOR_CPUS = 0.1;
@@ -42,6 +43,12 @@ public final class BackgroundBudget {
     /** A snapshot gets one more share for each such period, because its group lacks a replica meanwhile. */
     private static final double SNAPSHOT_SHARE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    /** The same for its share of the disk, where it delays clients more. */
+    private static final double SNAPSHOT_DISK_SHARE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /** The backlog rises and falls with each flush and compaction, and the throttle follows its mean. */
+    private static final double BACKLOG_MEAN_SECONDS = 10;
+
     /**
      * The totals of one kind of work, for metrics.
      *
@@ -71,8 +78,13 @@ public final class BackgroundBudget {
     private final AtomicLong clientMicros = new AtomicLong();
     private final Map<Work, Totals> totals = new EnumMap<>(Work.class);
     private final Account shared;
+    private final Account ofDisk;
+    private final Account ofWrites;
+    private final DiskBudget disk = new DiskBudget();
     private final Map<Work, Account> urgent = new EnumMap<>(Work.class);
     private volatile long requestNanos;
+    private volatile double backlogCycles;
+    private long storeRecordedNanos;
     private double cpus;
     private double spareCpus;
     private boolean wasUsed;
@@ -84,6 +96,9 @@ public final class BackgroundBudget {
         cpus = CEILING_SHARE * memberCpus;
         long now = timing.nowNanos();
         shared = new Account(now);
+        ofDisk = new Account(now);
+        ofWrites = new Account(now);
+        storeRecordedNanos = now;
         requestNanos = now - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
         for (Work work : Work.values()) {
             totals.put(work, new Totals(0, 0));
@@ -121,19 +136,63 @@ public final class BackgroundBudget {
      *
      * @param urgency divides the price, for work that has fallen behind; at least 1
      */
-    public synchronized long charge(Work work, long micros, double urgency) {
+    public long charge(Work work, long micros, double urgency) {
+        return charge(work, micros, urgency, 1);
+    }
+
+    private synchronized long charge(Work work, long micros, double urgency, double diskShares) {
         long now = timing.nowNanos();
-        long waitMillis = 0;
+        long nanos = TimeUnit.MICROSECONDS.toNanos(micros);
+        long debt = 0;
         if (isLimited() && work != Work.MIGRATION_STREAM) {
             double shares = work == Work.BACKFILL ? Math.max(urgency, spareCpus / cpus) : urgency;
-            long price = (long) (TimeUnit.MICROSECONDS.toNanos(micros) / cpus / shares);
-            long debt = (shares >= URGENT ? urgent.get(work) : shared).charge(now, price);
-            waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
+            debt = (shares >= URGENT ? urgent.get(work) : shared).charge(now, (long) (nanos / cpus / shares));
             wasUsed |= micros > 0;
         }
+        if (work.isDiskJob()) {
+            double bytes = micros * Pacer.BYTES_PER_MICRO / diskShares;
+            disk.recordJob((long) bytes);
+            debt = Math.max(debt, ofDisk.charge(now, (long) (bytes / disk.forJobs() * 1e9)));
+        }
+        if (work.addsItems()) {
+            debt = Math.max(
+                    debt, ofWrites.charge(now, (long) (nanos / WriteThrottle.jobCpus(backlogCycles, memberCpus))));
+        }
+        long waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
         Totals before = totals.get(work);
         totals.put(work, new Totals(before.micros() + micros, before.waitedMillis() + waitMillis));
         return waitMillis;
+    }
+
+    /**
+     * Records the time since the last call.
+     *
+     * @param compactedBytes what flushes and compactions have read and written
+     * @param wasCongested whether the volume has delayed clients
+     * @param cycles the store's backlog of compactions
+     */
+    public synchronized void recordStore(long compactedBytes, boolean wasCongested, double cycles) {
+        long now = timing.nowNanos();
+        double seconds = Math.max(1e-3, (now - storeRecordedNanos) / 1e9);
+        storeRecordedNanos = now;
+        disk.advance(seconds, compactedBytes, wasCongested);
+        backlogCycles = cycles + (backlogCycles - cycles) * Math.exp(-seconds / BACKLOG_MEAN_SECONDS);
+    }
+
+    /** Whether a limit is in force that only {@link #recordStore} ends. */
+    public synchronized boolean dependsOnStore() {
+        return Double.isFinite(disk.bytesPerSecond())
+                || Double.isFinite(WriteThrottle.jobCpus(backlogCycles, memberCpus));
+    }
+
+    /** Returns the part of the disk budget for flushes and compactions, which is infinite without congestion. */
+    public synchronized double compactionBytesPerSecond() {
+        return disk.forCompactions();
+    }
+
+    /** Returns the cost per second, in CPUs, of the clients' writes that compactions can follow. */
+    double clientWriteCpus() {
+        return WriteThrottle.clientCpus(backlogCycles, memberCpus);
     }
 
     /** Returns a pacer for one task that has its own thread. */
@@ -147,11 +206,11 @@ public final class BackgroundBudget {
         AtomicLong unpaid = new AtomicLong();
         return micros -> {
             if (unpaid.addAndGet(micros) >= PACED_STEP_MICROS) {
-                double urgency =
-                        work == Work.SNAPSHOT ? URGENT + (timing.nowNanos() - startNanos) / SNAPSHOT_SHARE_NANOS : 1;
+                long ageNanos = work == Work.SNAPSHOT ? timing.nowNanos() - startNanos : 0;
+                double urgency = work == Work.SNAPSHOT ? URGENT + ageNanos / SNAPSHOT_SHARE_NANOS : 1;
                 long step = unpaid.getAndSet(0);
                 long leastMillis = isLimited() ? (long) (step / cpusMax / 1_000) : 0;
-                block(Math.max(leastMillis, charge(work, step, urgency)));
+                block(Math.max(leastMillis, charge(work, step, urgency, 1 + ageNanos / SNAPSHOT_DISK_SHARE_NANOS)));
             }
         };
     }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.admission;
 
+import dev.tepui.storage.task.ThreadCounts;
 import java.util.Locale;
 
 /**
@@ -19,10 +20,7 @@ public enum Gate {
     /** In front of the Raft logs that this member leads. */
     PROPOSALS(1_500, 50, 3);
 
-    /** Keeps the proposals of clients below a group's limit, even with those of light tables. */
-    private static final long WRITES_MAX = 30_000;
-
-    private static final long READS_MAX_PER_CPU = 15_000;
+    private static final long COST_MAX_PER_CPU = 15_000;
 
     private final long floor;
     private final long latencyMaxNanos;
@@ -56,8 +54,9 @@ public enum Gate {
         return floor;
     }
 
+    /** That of writes keeps the proposals of clients below a group's limit, even with those of light tables. */
     long ceiling(int cpus) {
-        return this == READS || this == READERS ? READS_MAX_PER_CPU * cpus : WRITES_MAX;
+        return COST_MAX_PER_CPU * (this == READS || this == READERS ? cpus : ThreadCounts.writeCpus(cpus));
     }
 
     /** The mean latency behind the gate above which it admits less, even if it delays no other table. */

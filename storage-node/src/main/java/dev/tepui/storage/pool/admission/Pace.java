@@ -26,6 +26,9 @@ final class Pace {
 
     private final Gate gate;
     private double roundCost = Double.POSITIVE_INFINITY;
+    /** The cost per round that the store sustains. */
+    private double storeCost = Double.POSITIVE_INFINITY;
+
     private double credit = Double.POSITIVE_INFINITY;
     private boolean isOpen = true;
     private boolean hasClosedInInterval;
@@ -57,8 +60,17 @@ final class Pace {
 
     /** Starts the next round, after {@code elapsed} of them have ended. */
     void startRound(long elapsed) {
-        credit = Math.min(credit + elapsed * roundCost, burst() + roundCost);
+        credit = Math.min(credit + elapsed * grant(), burst() + grant());
         isOpen |= credit > burst();
+    }
+
+    private double grant() {
+        return Math.min(roundCost, storeCost);
+    }
+
+    /** Limits the cost per second, in CPUs, whether or not light tables are delayed. */
+    void limitTo(double cpus) {
+        storeCost = cpus * ROUND_MILLIS * 1_000;
     }
 
     /** The window that the bursts of the current interval need; 0 unless the pace has held up requests. */
@@ -67,7 +79,7 @@ final class Pace {
     }
 
     private long burst() {
-        return (long) Math.min(gate.burst(), ROUNDS_PER_BURST_MAX * roundCost);
+        return (long) Math.min(gate.burst(), ROUNDS_PER_BURST_MAX * grant());
     }
 
     /** Ends some intervals and adapts the pace. {@code hadSmallestWindow} refers to the same gate and interval. */

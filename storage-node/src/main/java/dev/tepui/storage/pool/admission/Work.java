@@ -33,6 +33,16 @@ public enum Work {
     /** Flushes and compacts the store. */
     COMPACTION;
 
+    /** Whether its steps wait for the disk budget. Compactions have their own limiter. */
+    boolean isDiskJob() {
+        return this != MIGRATION_STREAM && this != HNSW && this != COMPACTION;
+    }
+
+    /** Whether it waits while compactions are behind. */
+    boolean addsItems() {
+        return this == BACKFILL || this == LOAD || this == BULK_PUT || this == MIGRATION;
+    }
+
     /** The value of the metric label {@code work}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);

@@ -218,7 +218,9 @@ public final class LoadReports {
                         group -> sustainedLoad(placement, group))
                 .withFullCells(fullCells(placement));
         agreedAtMillis = now;
-        learn(new PoolLoad(loads, agreed().shifts().next(placement, loads)));
+        learn(new PoolLoad(
+                loads,
+                agreed().shifts().next(placement, loads, parts.cpus().limit().getAsDouble())));
     }
 
     /** Returns the mean over the group's members, so that a cell's load equals that of its members. */

@@ -27,9 +27,9 @@ class LeaderOverridesTest {
     private static LeaderOverrides settled(LeaderOverrides from, Placement placement, GroupLoads loads) {
         LeaderOverrides shifts = from;
         for (int i = 0; i < 10; i++) {
-            shifts = shifts.next(placement, loads);
+            shifts = shifts.next(placement, loads, 2);
         }
-        assertThat(shifts.next(placement, loads)).isEqualTo(shifts);
+        assertThat(shifts.next(placement, loads, 2)).isEqualTo(shifts);
         return shifts;
     }
 
@@ -56,20 +56,28 @@ class LeaderOverridesTest {
         Placement placement = Placement.initial(ScalingPools.members(1), 30).first();
         GroupLoads loads = loads(DoubleStream.generate(() -> 0.011).limit(30).toArray());
 
-        LeaderOverrides shifts = LeaderOverrides.NONE.next(placement, loads);
+        LeaderOverrides shifts = LeaderOverrides.NONE.next(placement, loads, 2);
 
         assertThat(led(placement, shifts, loads).values()).allMatch(carried -> carried < 0.14);
     }
 
     @Test
+    void shouldSpreadLeadersThatUseFewOfManyCpus() {
+        GroupLoads loads = loads(0.05, 0, 0, 0.05);
+
+        assertThat(LeaderOverrides.NONE.next(FOUR_GROUPS, loads, 4).shifts()).isEmpty();
+        assertThat(LeaderOverrides.NONE.next(FOUR_GROUPS, loads, 16).shifts()).hasSize(1);
+    }
+
+    @Test
     void shouldKeepDefaultLeadersUnderLowLoad() {
-        assertThat(LeaderOverrides.NONE.next(FOUR_GROUPS, loads(0.1, 0, 0, 0.1)))
+        assertThat(LeaderOverrides.NONE.next(FOUR_GROUPS, loads(0.1, 0, 0, 0.1), 2))
                 .isEqualTo(LeaderOverrides.NONE);
         LeaderOverrides shifts = settled(LeaderOverrides.NONE, FOUR_GROUPS, loads(0.4, 0, 0, 0.4));
-        assertThat(shifts.next(FOUR_GROUPS, loads(0.1, 0, 0, 0.1)))
+        assertThat(shifts.next(FOUR_GROUPS, loads(0.1, 0, 0, 0.1), 2))
                 .as("not to and fro")
                 .isEqualTo(shifts);
-        assertThat(shifts.next(FOUR_GROUPS, loads(0.05, 0, 0, 0.05))).isEqualTo(LeaderOverrides.NONE);
+        assertThat(shifts.next(FOUR_GROUPS, loads(0.05, 0, 0, 0.05), 2)).isEqualTo(LeaderOverrides.NONE);
     }
 
     @Test
@@ -81,9 +89,9 @@ class LeaderOverridesTest {
         int shifted = shifts.shifts().firstKey();
 
         Placement moving = two.moving(shifted, 1);
-        assertThat(shifts.next(moving, loads)).as("while groups move").isEqualTo(shifts);
+        assertThat(shifts.next(moving, loads, 2)).as("while groups move").isEqualTo(shifts);
         assertThat(shifts.leader(moving, shifted)).isEqualTo(PreferredLeaders.of(moving, shifted));
-        assertThat(shifts.next(moving.arrived(shifted, 1), loads).shifts()).doesNotContainKey(shifted);
+        assertThat(shifts.next(moving.arrived(shifted, 1), loads, 2).shifts()).doesNotContainKey(shifted);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.metrics;
 
 import dev.tepui.admin.IntegrityState;
+import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
@@ -31,6 +32,7 @@ import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -51,6 +53,7 @@ final class IdleMember {
         List.of(
                         new NodeMetrics(sources()),
                         writePath(),
+                        new IndexMemoryMetrics(() -> Optional.of(new NodeStatus.IndexMemory(0, 1, 1))),
                         new AdmissionMetrics(new Admission(new VirtualTime(), 2)),
                         new TableSizeMetrics(new TableSizeMetrics.Sources(
                                 () -> catalogue, new InMemoryPool(), group -> true, replicas)),

@@ -5,6 +5,7 @@ import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
@@ -26,6 +27,11 @@ record SimulatedEngines(
     @Override
     public Compactions compactions() {
         return this;
+    }
+
+    @Override
+    public SyncDelays syncDelays() {
+        return new SyncDelays();
     }
 
     @Override
@@ -68,11 +74,11 @@ record SimulatedEngines(
 
     @Override
     public Backlog backlog() {
-        return new Backlog(false, 0);
+        return Backlog.NONE;
     }
 
     @Override
-    public long writtenBytes() {
+    public long transferredBytes() {
         return 0;
     }
 

@@ -1,10 +1,13 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.FSMCaller;
+import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.ReadOnlyService;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.core.IteratorImpl;
+import com.alipay.sofa.jraft.core.IteratorWrapper;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
 import com.alipay.sofa.jraft.core.Replicator;
@@ -53,6 +56,10 @@ final class JRaftFields {
     private static final VarHandle LOG_HAS_FAILED = field(LogManagerImpl.class, "hasError", boolean.class);
     private static final VarHandle LOG_OPERATION =
             field(nested(LogManagerImpl.class, "StableClosureEvent"), "done", LogManager.StableClosure.class);
+
+    private static final VarHandle ITERATOR = field(IteratorWrapper.class, "impl", IteratorImpl.class);
+    private static final VarHandle ITERATOR_INDEX = field(IteratorImpl.class, "currentIndex", long.class);
+    private static final VarHandle ITERATOR_END = field(IteratorImpl.class, "committedIndex", long.class);
 
     /** The entries that a replica keeps on the heap, and the lock that guards them. */
     record LogMemory(SegmentList<?> entries, Lock lock) {}
@@ -123,6 +130,16 @@ final class JRaftFields {
     /** Returns the source of the committed and applied indexes, which needs no lock. */
     static FSMCaller applier(NodeImpl replica) {
         return (FSMCaller) APPLIER.get(replica);
+    }
+
+    /**
+     * Moves an iterator past an index, or to its end, without reading the entries between. JRaft would read all of them
+     * since its last snapshot.
+     */
+    static void skipPast(Iterator entries, long index) {
+        IteratorImpl position = (IteratorImpl) ITERATOR.get((IteratorWrapper) entries);
+        ITERATOR_INDEX.set(position, Math.min(index, (long) ITERATOR_END.get(position)));
+        position.next();
     }
 
     static LogMemory logMemory(NodeImpl replica) {

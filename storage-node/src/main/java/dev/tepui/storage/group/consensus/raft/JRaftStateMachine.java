@@ -246,6 +246,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
 
     @Override
     public void onApply(Iterator iterator) {
+        skipApplied(iterator);
         List<StateMachine.Entry> entries = new ArrayList<>();
         List<Closure> waiting = new ArrayList<>();
         while (iterator.hasNext()) {
@@ -269,6 +270,17 @@ final class JRaftStateMachine extends StateMachineAdapter {
             count(entries.size(), bytes);
             entries.clear();
             waiting.clear();
+        }
+    }
+
+    /** After a start, the store already has most of the log. The first entry's size stands for that of the others. */
+    private void skipApplied(Iterator iterator) {
+        long first = iterator.getIndex();
+        if (iterator.hasNext() && first < delegate.applied().index()) {
+            long bytesEach = iterator.getData().remaining();
+            JRaftFields.skipPast(iterator, delegate.applied().index());
+            long skipped = iterator.getIndex() - first;
+            count(skipped, skipped * bytesEach);
         }
     }
 
@@ -315,7 +327,7 @@ final class JRaftStateMachine extends StateMachineAdapter {
         }
     }
 
-    private void count(int applied, int bytes) {
+    private void count(long applied, long bytes) {
         appliedSinceSave += applied;
         bytesSinceSave += bytes;
     }

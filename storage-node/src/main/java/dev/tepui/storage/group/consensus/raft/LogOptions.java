@@ -27,7 +27,7 @@ final class LogOptions implements AutoCloseable {
     private static final int FLUSHES_MAX = 64;
 
     private static final long CACHE_BYTES = 8L << 20;
-    private static final long WRITE_BUFFER_BYTES = 16L << 20;
+    static final long WRITE_BUFFER_BYTES = 16L << 20;
 
     /** All families, those being flushed included. */
     private static final long WRITE_BUFFERS_BYTES = 2 * WRITE_BUFFER_BYTES;
@@ -110,7 +110,7 @@ final class LogOptions implements AutoCloseable {
                 // entries since the previous purge, so it removes slightly less than the older half.
                 .setEnableBlobGarbageCollection(true)
                 .setBlobGarbageCollectionAgeCutoff(0.4)
-                .setBlobCompactionReadaheadSize(1 << 20)
+                .setBlobCompactionReadaheadSize(256 << 10)
                 // Compaction pays off only after a purge; see LogStore.dropPurged.
                 .setLevel0FileNumCompactionTrigger(FLUSHES_MAX)
                 .setLevel0SlowdownWritesTrigger(2 * FLUSHES_MAX)

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.store.Damage;
@@ -99,9 +100,11 @@ final class LogStore implements AutoCloseable {
     private final LogOptions options = new LogOptions();
     private final LogStatistics statistics;
     private final LatencyHistogram syncLatency = new LatencyHistogram();
+    private final SyncDelays syncDelays = new SyncDelays();
     private final WriteOptions synced;
     private final CompactRangeOptions dropping;
     private final SyncedPositions positions;
+    private final LogPadding padding;
     private final AtomicBoolean markPurged = new AtomicBoolean();
     private final AtomicLong writesBegun = new AtomicLong();
     private final AtomicLong writesEnded = new AtomicLong();
@@ -114,6 +117,7 @@ final class LogStore implements AutoCloseable {
         this.directory = directory;
         this.ring = ring;
         this.positions = positions;
+        this.padding = new LogPadding(directory);
         this.statistics = new LogStatistics(options.own(new Statistics()));
         this.synced = options.own(new WriteOptions()).setSync(true);
         // A compaction observes only a cancellation flag that was set up before it started.
@@ -197,6 +201,9 @@ final class LogStore implements AutoCloseable {
 
     /** The same for the logs of several groups. */
     void write(Map<Integer, Long> lastIndexes, Changes changes) {
+        if (padding.isDue()) {
+            padIfUnused();
+        }
         call(db -> {
             sync(db, changes);
             // Other threads may have written in the meantime, but everything with a sequence number is synced.
@@ -208,17 +215,35 @@ final class LogStore implements AutoCloseable {
         });
     }
 
+    private void padIfUnused() {
+        if (lock.writeLock().tryLock()) {
+            try {
+                call(db -> {
+                    padding.extend(db, families);
+                    return null;
+                });
+            } finally {
+                lock.writeLock().unlock();
+            }
+        }
+    }
+
     private void sync(RocksDB db, Changes changes) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
             changes.addTo(batch);
             long began = System.nanoTime();
-            writesBegun.incrementAndGet();
+            long ended = writesEnded.get();
+            boolean mayBeMerged = writesBegun.getAndIncrement() > ended;
             try {
                 db.write(synced, batch);
             } finally {
                 writesEnded.incrementAndGet();
             }
-            syncLatency.record(System.nanoTime() - began);
+            long nanos = System.nanoTime() - began;
+            syncLatency.record(nanos);
+            if (padding.recordWrite(batch.getDataSize(), mayBeMerged) && !mayBeMerged) {
+                syncDelays.record(nanos);
+            }
         }
     }
 
@@ -320,6 +345,17 @@ final class LogStore implements AutoCloseable {
         }
     }
 
+    /** Runs a call that may flush, and so begin a new write-ahead log. No {@link LogPadding} is added meanwhile. */
+    <T> T callFlushing(Call<T> call) {
+        return call(db -> {
+            int left = padding.leftBytes();
+            if (left > 0) {
+                sync(db, batch -> batch.putLogData(new byte[left]));
+            }
+            return call.run(db);
+        });
+    }
+
     /** Returns the last disk failure, or null. JRaft does not expose these causes. */
     StoreException failure() {
         return failure;
@@ -338,6 +374,10 @@ final class LogStore implements AutoCloseable {
     /** The durations of the synced writes, including the wait for a write of another group. */
     LatencyHistogram syncLatency() {
         return syncLatency;
+    }
+
+    SyncDelays syncDelays() {
+        return syncDelays;
     }
 
     /** Bytes of memory outside the Java heap, for metrics. */
@@ -378,7 +418,7 @@ final class LogStore implements AutoCloseable {
     void compact() {
         compacting.lock();
         try {
-            call(this::compactEntries);
+            callFlushing(this::compactEntries);
         } finally {
             compacting.unlock();
         }

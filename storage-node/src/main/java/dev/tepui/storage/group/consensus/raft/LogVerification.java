@@ -39,7 +39,7 @@ record LogVerification(LogStore store, RaftSettings settings, Set<Integer> runni
         }
         running.forEach(this::verifySnapshot);
         // The write-ahead log cannot be read while it is open. A flush makes it obsolete.
-        store.call(db -> {
+        store.callFlushing(db -> {
             try (FlushOptions options = new FlushOptions().setWaitForFlush(true)) {
                 db.flush(
                         options,

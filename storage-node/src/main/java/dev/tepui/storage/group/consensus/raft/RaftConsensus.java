@@ -9,6 +9,7 @@ import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Damage;
@@ -397,6 +398,10 @@ public final class RaftConsensus implements Consensus {
     /** Fsyncs of the log store since the start; for benchmarks and metrics. */
     public long logSyncs() {
         return store.syncs();
+    }
+
+    public SyncDelays syncDelays() {
+        return store.syncDelays();
     }
 
     /** The durations of the synced writes to the log store; for metrics. */

@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.consensus.raft;
 
 import dev.tepui.storage.group.encryption.KeyRing;
+import dev.tepui.storage.task.ThreadCounts;
 import java.nio.file.Path;
 
 /**
@@ -30,7 +31,7 @@ public record RaftSettings(
         int purgeIntervalMs,
         KeyRing ring) {
     private static final int ELECTION_TIMEOUT_MS = 1000;
-    private static final int PROPOSALS_IN_FLIGHT_MAX = 512;
+    private static final int PROPOSALS_IN_FLIGHT_PER_CPU = 256;
     private static final long PURGE_ENTRIES = 100_000;
     private static final long PURGE_BYTES = 64L << 20;
     private static final int PURGE_INTERVAL_MS = 5_000;
@@ -67,7 +68,8 @@ public record RaftSettings(
                 host,
                 port,
                 ELECTION_TIMEOUT_MS,
-                PROPOSALS_IN_FLIGHT_MAX,
+                PROPOSALS_IN_FLIGHT_PER_CPU
+                        * ThreadCounts.writeCpus(Runtime.getRuntime().availableProcessors()),
                 PURGE_ENTRIES,
                 PURGE_BYTES,
                 PURGE_INTERVAL_MS);

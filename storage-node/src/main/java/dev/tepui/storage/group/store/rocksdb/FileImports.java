@@ -2,6 +2,7 @@ package dev.tepui.storage.group.store.rocksdb;
 
 import dev.tepui.storage.group.encryption.DataKey;
 import dev.tepui.storage.group.encryption.PoolKeyException;
+import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamageReports;
@@ -35,27 +36,36 @@ import org.rocksdb.SstFileWriter;
 
 /** Imports the files of {@link FileExports}. With encryption at rest, it rewrites them with this member's keys. */
 final class FileImports {
-    /**
-     * Files that overlap newer data enter level 0, which is compacted as a whole and stops all writes at 36 files. An
-     * import therefore adds a few at a time.
-     */
-    private static final int FILES_AT_ONCE = 4;
+    /** Files that overlap other data enter the upper levels, so an import adds a few at a time. */
+    private static final int FILES_AT_ONCE = 2;
 
-    private static final int LEVEL_0_FILES_MAX = 8;
+    /** An import waits at this backlog, so that it never makes the member throttle other writes. */
+    private static final double BACKLOG_CYCLES_MAX = 1.25;
+
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** A compaction that takes longer may have failed, which the next ingestion reports. */
+    /** Compactions that make no progress for this long may have failed, which the next ingestion reports. */
     private static final int POLLS_MAX = 3_000;
+
+    /** Clients may keep the backlog high, so a batch waits only until compactions have done more than it will cause. */
+    private static final long WAITED_BYTES_MAX = 2L << 30;
 
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
     private final StoredValues values;
     private final DataDirectory directory;
     private final DamageReports reports;
+    private final Compactions compactions;
     private final long reserveBytes;
     private final AtomicLong imports = new AtomicLong();
 
-    FileImports(RocksView.Source store, DataDirectory directory, DamageReports reports, long reserveBytes) {
+    FileImports(
+            RocksView.Source store,
+            DataDirectory directory,
+            DamageReports reports,
+            Compactions compactions,
+            long reserveBytes) {
+        this.compactions = compactions;
         this.database = store.database();
         this.families = store.families();
         this.values = store.values();
@@ -143,7 +153,7 @@ final class FileImports {
                 Files.delete(file);
             }
         }
-        awaitCompactions(families.get(family));
+        awaitCompactions();
         try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
             options.setMoveFiles(true);
             // The file may be shared with the original by a hard link: nothing may be written into it.
@@ -152,15 +162,18 @@ final class FileImports {
         }
     }
 
-    private void awaitCompactions(ColumnFamilyHandle family) throws RocksDBException {
-        for (int polls = 0; polls < POLLS_MAX && isLevel0Full(family); polls++) {
+    private void awaitCompactions() {
+        long before = compactions.transferredBytes();
+        long seen = before;
+        int idlePolls = 0;
+        while (idlePolls < POLLS_MAX
+                && seen - before < WAITED_BYTES_MAX
+                && compactions.backlog().cycles() > BACKLOG_CYCLES_MAX) {
             LockSupport.parkNanos(POLL_NANOS);
+            long now = compactions.transferredBytes();
+            idlePolls = now == seen ? idlePolls + 1 : 0;
+            seen = now;
         }
-    }
-
-    private boolean isLevel0Full(ColumnFamilyHandle family) throws RocksDBException {
-        return Long.parseLong(database.getProperty(family, "rocksdb.num-files-at-level0")) >= LEVEL_0_FILES_MAX
-                && !database.getOptions(family).disableAutoCompactions();
     }
 
     private DataKey openKey(Path file) {

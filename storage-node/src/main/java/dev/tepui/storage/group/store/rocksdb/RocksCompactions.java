@@ -16,29 +16,18 @@ record RocksCompactions(
         NativeCallGate gate,
         StoreLimits limits)
         implements Compactions {
-    /** RocksDB compacts level 0 from four files, and slows writes down from twenty. */
-    private static final int LEVEL_0_USUAL_FILES = 4;
-
-    private static final int LEVEL_0_URGENT_FILES = 16;
-
-    /** Far below the backlog at which RocksDB slows writes down, because it also occupies the disk. */
-    private static final int URGENT_PENDING_FILES = 64;
-
     @Override
     public Backlog backlog() {
         gate.enter();
         try {
-            long files = 0;
+            double cycles = 0;
             for (ColumnFamilyHandle family : families) {
-                files = Math.max(files, Long.parseLong(database.getProperty(family, "rocksdb.num-files-at-level0")));
+                cycles = Math.max(cycles, cyclesOf(family));
             }
-            double level0 = (double) (files - LEVEL_0_USUAL_FILES) / (LEVEL_0_URGENT_FILES - LEVEL_0_USUAL_FILES);
-            double pending =
-                    (double) sum("estimate-pending-compaction-bytes") / (URGENT_PENDING_FILES * limits.fileBytes());
             boolean isFlushing = sum("num-immutable-mem-table") > 0;
             // Writes stall if the next memtable fills up before the flush ends.
             double memtable = isFlushing ? 2.0 * sum("cur-size-active-mem-table") / limits.memtableBytes() : 0;
-            return new Backlog(isFlushing, Math.clamp(Math.max(Math.max(level0, pending), memtable), 0, 1));
+            return new Backlog(isFlushing, Math.min(memtable, 1), cycles);
         } catch (RocksDBException e) {
             throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
         } finally {
@@ -46,12 +35,25 @@ record RocksCompactions(
         }
     }
 
+    /** A family with a damaged file is not compacted, so slower writes would not help it. */
+    private double cyclesOf(ColumnFamilyHandle family) throws RocksDBException {
+        double level0 = Double.parseDouble(database.getProperty(family, "rocksdb.num-files-at-level0"))
+                / StoreLimits.LEVEL_0_FILES;
+        double pending = database.getLongProperty(family, "rocksdb.estimate-pending-compaction-bytes");
+        double cycles = pending == 0
+                ? level0
+                : Math.max(
+                        level0,
+                        pending / limits.cycleBytes(database.getLongProperty(family, "rocksdb.live-sst-files-size")));
+        return cycles > 1 && database.getOptions(family).disableAutoCompactions() ? 0 : cycles;
+    }
+
     private long sum(String property) throws RocksDBException {
         return database.getAggregatedLongProperty("rocksdb." + property);
     }
 
     @Override
-    public long writtenBytes() {
+    public long transferredBytes() {
         gate.enter();
         try {
             return limiter.getTotalBytesThrough();

@@ -159,7 +159,7 @@ public final class RocksFiles {
 
     static SstFileReader open(Path file, boolean direct, NativeHandles handles) throws RocksDBException {
         SstFileReader reader =
-                handles.own(new SstFileReader(RocksTuning.exportedFile(handles).setUseDirectReads(direct)));
+                handles.own(new SstFileReader(RocksTuning.verifiedFile(handles).setUseDirectReads(direct)));
         reader.open(file.toString());
         return reader;
     }

@@ -34,6 +34,17 @@ record RocksProperties(RocksDB database, Map<Family, ColumnFamilyHandle> familie
                 database.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes")));
     }
 
+    long indexBytes() {
+        return read(() -> {
+            long bytes = 0;
+            for (ColumnFamilyHandle family : families.values()) {
+                Map<String, String> sums = database.getMapProperty(family, "rocksdb.aggregated-table-properties");
+                bytes += Long.parseLong(sums.get("index_size")) + Long.parseLong(sums.get("filter_size"));
+            }
+            return bytes;
+        });
+    }
+
     long diskBytes(Family family) {
         return read(() -> database.getLongProperty(families.get(family), "rocksdb.total-sst-files-size"));
     }

@@ -118,8 +118,8 @@ public final class RocksStore implements Store {
         }
         this.now = new RocksView(source, open, handles.own(new ReadOptions()), null);
         this.exports = new FileExports(this::files, values, gate, limits.fileBytes());
-        this.imports = new FileImports(source, directory, reports, limits.reserveBytes());
         this.compactions = new RocksCompactions(database, families.values(), limiter, gate, limits);
+        this.imports = new FileImports(source, directory, reports, compactions, limits.reserveBytes());
         this.reclaimer = new SpaceReclaimer(this, garbage, limits.fileBytes());
     }
 
@@ -301,6 +301,8 @@ public final class RocksStore implements Store {
     public void importFiles(Path export, List<String> files) {
         gate.enter();
         try {
+            // RocksDB would block all writes while it flushes a memtable that overlaps a file.
+            sharedFlush.run();
             statistics.writeAny(() -> imports.importFiles(export, files));
         } finally {
             gate.leave();
@@ -316,6 +318,11 @@ public final class RocksStore implements Store {
     @Override
     public Map<String, Long> memoryBytes() {
         return properties.memoryBytes();
+    }
+
+    /** Returns the size of the index and filter blocks of all files; 0 while a damaged file may hide its own. */
+    public long indexBytes() {
+        return integrity.hasDamagedFiles() ? 0 : properties.indexBytes();
     }
 
     /** Returns the directory of the table files. */

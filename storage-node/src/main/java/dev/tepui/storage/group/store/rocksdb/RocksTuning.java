@@ -21,6 +21,7 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RateLimiter;
+import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
@@ -43,8 +44,19 @@ final class RocksTuning {
      */
     private static final int FILE_FORMAT = 7;
 
-    /** Share of the cache where data blocks cannot push out index and filter blocks, which every read needs. */
-    private static final double HIGH_PRIORITY_SHARE = 0.3;
+    /**
+     * The share of the cache that index and filter blocks may take, because every read needs them. Data gets the rest.
+     */
+    static final double HIGH_PRIORITY_SHARE = 0.9;
+
+    /** Keys between two restart points store only their difference, which makes an index a quarter as large. */
+    private static final int INDEX_RESTART_INTERVAL = 16;
+
+    /** The largest request of a cloud volume. More at once would queue in front of the clients' requests. */
+    static final long READ_AHEAD_BYTES = 256 << 10;
+
+    /** A verification waits for each read, so with this size it takes less than half of a cloud volume's bandwidth. */
+    private static final String VERIFYING_READ_BYTES = "64k";
 
     private static final int CACHE_SHARD_BITS_DEFAULT = -1;
     static final long ARENA_BLOCK_BYTES = 256 * 1024;
@@ -58,8 +70,13 @@ final class RocksTuning {
     /** The share of a family's memtable; enough for 16 bits per key with 100-byte entries. */
     private static final double MEMORY_BLOOM_SHARE = 0.02;
 
-    /** RocksDB's default. */
-    private static final int BASE_LEVEL_FILES = 4;
+    /**
+     * RocksDB delays all writes from this backlog on, in the cycles of {@link Compactions.Backlog}. Leaders throttle
+     * much earlier, so only a follower on a slower volume gets there.
+     */
+    private static final int DELAY_CYCLES = 7;
+
+    private static final long FAMILY_MAX_BYTES = 4L << 40;
 
     /** RocksDB's default. */
     private static final int COMPACTION_MAX_FILES = 25;
@@ -80,7 +97,8 @@ final class RocksTuning {
 
     /** Initially unlimited. The short period keeps each burst of a limited compaction short. */
     static RateLimiter limiter(NativeHandles handles) {
-        return handles.own(new RateLimiter(Compactions.UNLIMITED, REFILL_MICROS));
+        return handles.own(new RateLimiter(
+                Compactions.UNLIMITED, REFILL_MICROS, RateLimiter.DEFAULT_FAIRNESS, RateLimiterMode.ALL_IO));
     }
 
     static DBOptions database(StoreLimits limits, Cache cache, RateLimiter limiter, NativeHandles handles)
@@ -104,7 +122,7 @@ final class RocksTuning {
         options.setAvoidUnnecessaryBlockingIO(true);
         // Writes back in small steps, so that the fsync at the end of a file does not stall the log's fsyncs.
         options.setBytesPerSync(SYNC_STEP_BYTES).setStrictBytesPerSync(true);
-        options.setRateLimiter(limiter);
+        options.setRateLimiter(limiter).setCompactionReadaheadSize(READ_AHEAD_BYTES);
         // A compaction computes without a pause until it has filled this buffer.
         options.setWritableFileMaxBufferSize(WRITE_STEP_BYTES);
         // Otherwise RocksDB would derive it from the limiter's initial rate.
@@ -131,29 +149,27 @@ final class RocksTuning {
         return descriptors;
     }
 
-    private static ColumnFamilyOptions family(StoreLimits limits, Cache cache, NativeHandles handles) {
-        BlockBasedTableConfig table = new BlockBasedTableConfig()
-                .setFormatVersion(FILE_FORMAT)
+    static ColumnFamilyOptions family(StoreLimits limits, Cache cache, NativeHandles handles) {
+        // Indexes and filters are held in the block cache, so they count towards the memory limit.
+        BlockBasedTableConfig table = layout(handles)
                 .setBlockCache(cache)
-                .setBlockSize(BLOCK_BYTES)
-                .setFilterPolicy(handles.own(new BloomFilter(BLOOM_BITS_PER_KEY)))
-                .setWholeKeyFiltering(true)
-                // Indexes and filters are partitioned and held in the block cache, so they count towards the memory
-                // limit.
-                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true)
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinTopLevelIndexAndFilter(true)
-                .setPinL0FilterAndIndexBlocksInCache(true)
-                .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)
-                .setDataBlockHashTableUtilRatio(0.75);
+                .setPinL0FilterAndIndexBlocksInCache(true);
         return handles.own(new ColumnFamilyOptions())
                 .setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(limits.memtableBytes())
                 .setTargetFileSizeBase(limits.fileBytes())
-                .setMaxBytesForLevelBase(BASE_LEVEL_FILES * limits.fileBytes())
+                .setMaxBytesForLevelBase(limits.baseLevelBytes())
+                .setMaxBytesForLevelMultiplier(StoreLimits.LEVEL_RATIO)
+                .setLevel0FileNumCompactionTrigger(StoreLimits.LEVEL_0_FILES)
+                .setLevel0SlowdownWritesTrigger(DELAY_CYCLES * StoreLimits.LEVEL_0_FILES)
+                .setSoftPendingCompactionBytesLimit((long) (DELAY_CYCLES * limits.cycleBytes(FAMILY_MAX_BYTES)))
+                // The delay grows with the backlog, so writes need not stop.
+                .setLevel0StopWritesTrigger(Integer.MAX_VALUE)
+                .setHardPendingCompactionBytesLimit(0)
                 .setMaxCompactionBytes(compactionMaxBytes(limits))
                 // Most families stay tiny, so the default arena block of 1 MiB each would be mostly unused.
                 .setArenaBlockSize(ARENA_BLOCK_BYTES);
@@ -179,15 +195,33 @@ final class RocksTuning {
     static Options exportedFile(NativeHandles handles) {
         return handles.own(new Options())
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setFormatVersion(FILE_FORMAT)
-                        .setNoBlockCache(true)
-                        .setBlockSize(BLOCK_BYTES)
-                        .setFilterPolicy(handles.own(new BloomFilter(BLOOM_BITS_PER_KEY)))
-                        .setWholeKeyFiltering(true)
-                        .setIndexType(IndexType.kTwoLevelIndexSearch)
-                        .setPartitionFilters(true)
-                        .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)
-                        .setDataBlockHashTableUtilRatio(0.75));
+                .setTableFormatConfig(layout(handles).setNoBlockCache(true));
+    }
+
+    /** For checking a file outside a database. */
+    static Options verifiedFile(NativeHandles handles) {
+        Properties byName = new Properties();
+        // Java has no setter for it.
+        byName.setProperty(
+                "block_based_table_factory",
+                "{no_block_cache=true;filter_policy=bloomfilter:10;max_auto_readahead_size=" + VERIFYING_READ_BYTES
+                        + "}");
+        return handles.own(new Options(
+                handles.own(new DBOptions()),
+                handles.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(byName))));
+    }
+
+    /** Indexes and filters are partitioned, so that a cache miss reads only a few KiB of them. */
+    private static BlockBasedTableConfig layout(NativeHandles handles) {
+        return new BlockBasedTableConfig()
+                .setFormatVersion(FILE_FORMAT)
+                .setBlockSize(BLOCK_BYTES)
+                .setFilterPolicy(handles.own(new BloomFilter(BLOOM_BITS_PER_KEY)))
+                .setWholeKeyFiltering(true)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL)
+                .setPartitionFilters(true)
+                .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)
+                .setDataBlockHashTableUtilRatio(0.75);
     }
 }

@@ -87,7 +87,7 @@ final class RocksView implements ReadView {
 
     /** A scan with read-ahead that bypasses the block cache, for reading whole ranges. */
     Cursor scanOnce(Family family, byte[] from, byte[] to) {
-        ReadOptions options = new ReadOptions().setFillCache(false).setReadaheadSize(1 << 20);
+        ReadOptions options = new ReadOptions().setFillCache(false).setReadaheadSize(RocksTuning.READ_AHEAD_BYTES);
         return scan(family, new RocksCursor.Span(from, to, true), options);
     }
 

@@ -16,12 +16,25 @@ public record StoreLimits(
     private static final long FILE_MAX_BYTES = 64L << 20;
 
     private static final int FILES_PER_RESERVE = 16;
+    /**
+     * Level 0 is compacted at this many files. A Query reads each of them, and fewer rewrite the next level more often.
+     */
+    static final int LEVEL_0_FILES = 6;
+
+    /** The ratio of two levels. At RocksDB's default of 10, updates write a sixth more and take 5% less space. */
+    static final int LEVEL_RATIO = 7;
+
     /** For a pod with 1 GiB of memory, most of it the Java heap and the page cache. */
     public static final StoreLimits ONE_GIBIBYTE_POD = new StoreLimits(192L << 20, 64L << 20, 0);
 
     /** Creates limits that assume plenty of free space for one compaction at a time. */
     public StoreLimits(long cacheBytes, long writeBufferBytes, long diskBytesMax) {
         this(cacheBytes, writeBufferBytes, diskBytesMax, 0, 1);
+    }
+
+    /** The part of such a cache that index and filter blocks may use. */
+    public static long indexCapacityBytes(long cacheBytes, long writeBufferBytes) {
+        return (long) (RocksTuning.HIGH_PRIORITY_SHARE * (cacheBytes - writeBufferBytes));
     }
 
     /** The target size of a file. Small volumes get small files, so that their compactions fit into the reserve. */
@@ -34,6 +47,17 @@ public record StoreLimits(
     /** The size at which one family's memtable is flushed. */
     long memtableBytes() {
         return Math.clamp(writeBufferBytes / 2, RocksTuning.ARENA_BLOCK_BYTES, 2 * fileBytes());
+    }
+
+    /** The size of the first level, which is that of a full level 0. */
+    long baseLevelBytes() {
+        return LEVEL_0_FILES * Math.max(memtableBytes(), FILE_MIN_BYTES);
+    }
+
+    /** What RocksDB estimates for the compactions that a full level 0 causes in a family of this size. */
+    double cycleBytes(long familyBytes) {
+        double lowerLevels = Math.log(Math.max(1.0, (double) familyBytes / baseLevelBytes())) / Math.log(LEVEL_RATIO);
+        return baseLevelBytes() * (2 + (1 + LEVEL_RATIO) * lowerLevels);
     }
 
     /** Checks the relation of the limits. */

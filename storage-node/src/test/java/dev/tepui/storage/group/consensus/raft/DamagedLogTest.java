@@ -81,7 +81,11 @@ class DamagedLogTest {
             content.put(group, dump(store, group));
             Path file = newest(log);
             moments.add(new PointInTime(
-                    group, file, Files.size(file), new TreeMap<>(content), Files.readAllBytes(log.resolve("SYNCED"))));
+                    group,
+                    file,
+                    endOfRecords(file),
+                    new TreeMap<>(content),
+                    Files.readAllBytes(log.resolve("SYNCED"))));
         }
         copy(log, directory.resolve(crashed));
         store.call(db -> {
@@ -91,8 +95,18 @@ class DamagedLogTest {
         store.close();
     }
 
+    /** Padding follows the last record, which does not end with a zero here. */
+    private static long endOfRecords(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        int end = bytes.length;
+        while (bytes[end - 1] == 0) {
+            end--;
+        }
+        return end;
+    }
+
     private static void flush(LogStore store, boolean wait) {
-        store.call(db -> {
+        store.callFlushing(db -> {
             try (FlushOptions options = new FlushOptions().setWaitForFlush(wait).setAllowWriteStall(true)) {
                 db.flush(options, List.of(store.family(LogStore.Part.ENTRIES), store.family(LogStore.Part.META)));
                 return null;
@@ -101,8 +115,9 @@ class DamagedLogTest {
     }
 
     private void change(LogStore store, int group, int number) {
-        byte[] value = new byte[random.nextInt(random.nextInt(8) == 0 ? 60_000 : 2_000)];
+        byte[] value = new byte[1 + random.nextInt(random.nextInt(8) == 0 ? 60_000 : 2_000)];
         random.nextBytes(value);
+        value[value.length - 1] |= 1;
         if (random.nextInt(4) == 0) {
             store.write(
                     group,
@@ -265,7 +280,7 @@ class DamagedLogTest {
         return copy;
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         Files.createDirectories(to);
         try (Stream<Path> files = Files.list(from)) {
             for (Path file : files.toList()) {
@@ -274,7 +289,7 @@ class DamagedLogTest {
         }
     }
 
-    private static Path newest(Path log) throws IOException {
+    static Path newest(Path log) throws IOException {
         try (Stream<Path> files = Files.list(log)) {
             return files.filter(file -> file.toString().endsWith(".log"))
                     .sorted()

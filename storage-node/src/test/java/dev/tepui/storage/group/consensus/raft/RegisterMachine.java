@@ -49,6 +49,9 @@ final class RegisterMachine implements StateMachine {
     volatile boolean replayable = true;
     volatile int imports;
 
+    /** The number of entries that it was given, including those that it had already applied. */
+    volatile int offeredEntries;
+
     /** The commands received from leaders, whether applied or not. */
     final Queue<String> arrived = new ConcurrentLinkedQueue<>();
 
@@ -102,6 +105,7 @@ final class RegisterMachine implements StateMachine {
             throw failWith;
         }
         disk.join();
+        offeredEntries += entries.size();
         if (new String(entries.getFirst().command(), UTF_8).equals(skippedCommand)) {
             return List.of(SKIPPED);
         }

@@ -33,15 +33,15 @@ class RocksCompactionsTest {
     void shouldReportAFlushThatFallsBehindAndFinishItWithoutTheLimit() {
         try (RocksStore store = RocksStore.open(directory, new StoreLimits(32L * MEBIBYTE, 16L * MEBIBYTE, 0))) {
             Compactions compactions = store.compactions();
-            assertThat(compactions.backlog()).isEqualTo(new Compactions.Backlog(false, 0));
+            assertThat(compactions.backlog()).isEqualTo(Compactions.Backlog.NONE);
             compactions.limit(1_000);
 
             write(store, 13);
-            assertThat(compactions.backlog()).isEqualTo(new Compactions.Backlog(true, 1));
+            assertThat(compactions.backlog()).isEqualTo(new Compactions.Backlog(true, 1, 0));
 
             compactions.limit(Compactions.UNLIMITED);
             await().until(() -> !compactions.backlog().isFlushing());
-            assertThat(compactions.writtenBytes()).isGreaterThan(4L * MEBIBYTE);
+            assertThat(compactions.transferredBytes()).isGreaterThan(4L * MEBIBYTE);
         }
     }
 }

@@ -55,6 +55,19 @@ class StateTransferTest {
         }
     }
 
+    @Test
+    void shouldMeasureIndexAndFilterBlocks() {
+        try (RocksStore store = RocksStore.open(directory, SMALL_FILES)) {
+            assertThat(store.indexBytes()).isZero();
+
+            fill(store);
+
+            assertThat(store.indexBytes())
+                    .as("ten bits of filter, and less of index, per item")
+                    .isBetween(ITEMS * 10L / 8, ITEMS * 4L);
+        }
+    }
+
     private static void fill(RocksStore store) {
         for (int item = 0; item < ITEMS; item++) {
             WriteBatch batch = new WriteBatch();
