@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *   <li>{@code targets}, or its alias {@code aims}, does so only for workloads that have a performance target;
  *   <li>{@code peers} and {@code peers-long} compare Tepui with etcd and dynalite;
  *   <li>{@code variants} compares three members with etcd and with the {@link Variant}s in {@code VARIANTS};
- *   <li>{@code disks} compares a large table on disks with latency with PostgreSQL;
+ *   <li>{@code disks} and {@code disks-large} compare a large table on emulated cloud volumes with PostgreSQL;
  *   <li>{@code groups} compares writes to many groups with writes to one;
  *   <li>{@code manual} runs the benchmarks of docs/benchmarks.md;
  *   <li>{@code flat} compares tables of different sizes;

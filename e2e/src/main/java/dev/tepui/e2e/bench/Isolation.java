@@ -86,12 +86,7 @@ final class Isolation {
         scenarios.put("tenants", () -> TenantFlood.run(targets, size, report));
         // Last, because the new process is cold.
         scenarios.put("rebuild", this::rebuild);
-        List<String> selected = List.of(Objects.requireNonNullElse(names, String.join(" ", scenarios.keySet()))
-                .split(" +"));
-        if (!scenarios.keySet().containsAll(selected)) {
-            throw new IllegalArgumentException("SCENARIOS may list only " + scenarios.keySet());
-        }
-        scenarios.keySet().retainAll(selected);
+        select(scenarios, Objects.requireNonNullElse(names, ""));
         warmUp();
         for (Scenario scenario : scenarios.values()) {
             IdleThreshold.POOL_SETTLED.await(pool.target());
@@ -99,6 +94,15 @@ final class Isolation {
             scenario.run();
         }
         return report.markdown();
+    }
+
+    /** Keeps the scenarios in a list that is separated by spaces, or all if it is empty. */
+    static void select(Map<String, ?> scenarios, String names) {
+        List<String> selected = names.isBlank() ? List.copyOf(scenarios.keySet()) : List.of(names.split(" +"));
+        if (!scenarios.keySet().containsAll(selected)) {
+            throw new IllegalArgumentException("SCENARIOS may list only " + scenarios.keySet());
+        }
+        scenarios.keySet().retainAll(selected);
     }
 
     private void warmUp() throws IOException {

@@ -5,12 +5,10 @@ import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.project.ProjectFiles;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A pool whose members a benchmark stops, starts and adds, with the checkout and the JVM options that they run. */
 record ManagedPool(StandalonePool members, ProjectFiles checkout, List<String> options) implements AutoCloseable {
-    private static final Pattern LEADER_CHANGES =
-            Pattern.compile("^tepui_raft_leader_changes_total\\S* (\\S+)", Pattern.MULTILINE);
-
     /** Returns a view of the current processes. */
     Target target() {
         return new Target(Targets.THREE_MEMBERS, members.addresses(), members.processes(), members.startUp(), () -> {});
@@ -27,10 +25,21 @@ record ManagedPool(StandalonePool members, ProjectFiles checkout, List<String> o
 
     /** Returns the number of leader changes that the first member has seen. */
     long leaderChanges() {
-        return LEADER_CHANGES
-                .matcher(members.admin(0, "GET", "/metrics", "").body())
+        return Math.round(sum("tepui_raft_leader_changes_total", 0));
+    }
+
+    /** Returns the sum of a metric's samples on all members. */
+    double sum(String metric) {
+        return IntStream.range(0, members.addresses().size())
+                .mapToDouble(member -> sum(metric, member))
+                .sum();
+    }
+
+    private double sum(String metric, int member) {
+        return Pattern.compile("^" + metric + "\\S* (\\S+)", Pattern.MULTILINE)
+                .matcher(members.admin(member, "GET", "/metrics", "").body())
                 .results()
-                .mapToLong(sample -> Math.round(Double.parseDouble(sample.group(1))))
+                .mapToDouble(sample -> Double.parseDouble(sample.group(1)))
                 .sum();
     }
 

@@ -1,8 +1,8 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.e2e.process.CloudVolume;
 import dev.tepui.e2e.process.DirectoryTree;
-import dev.tepui.e2e.process.FaultyDisk;
 import dev.tepui.e2e.process.MissingPrerequisiteException;
 import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.process.Ports;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,12 +25,11 @@ import java.util.stream.Stream;
 
 /**
  * A PostgreSQL primary with two standbys on the loopback interface. A commit waits for the primary's sync and for that
- * of either standby, which is the durability of three members.
+ * of either standby, which is the durability of three members. Each server has {@link PodVolumes}.
  */
 final class PostgresCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern RATE = Pattern.compile("^tps = ([0-9.]+)", Pattern.MULTILINE);
-    private static final String TABLE_FILES = "/base/";
     private static final String SETTINGS = """
             listen_addresses = '127.0.0.1'
             unix_socket_directories = ''
@@ -47,7 +47,7 @@ final class PostgresCluster implements AutoCloseable {
 
     private final Path binaries;
     private final Path directory;
-    private final FaultyDisk disk;
+    private final PodVolumes volumes;
     private final int port = Ports.allocate();
     private final List<ChildProcess> processes = new ArrayList<>();
 
@@ -55,10 +55,19 @@ final class PostgresCluster implements AutoCloseable {
         this.binaries = binaries;
         // The benchmark's own directory is closed to the server's user.
         directory = Files.createTempDirectory("tepui-postgres");
-        disk = FaultyDisk.create(directory.resolve("disk"), directory);
+        volumes = new PodVolumes(directory);
+        transferToOwner(directory);
+    }
+
+    private static Path transferToOwner(Path directory) {
         if (!AS_OWNER.isEmpty()) {
-            SystemTool.run("chown", "-R", "65534", directory.toString());
+            SystemTool.run("chown", "65534", directory.toString());
         }
+        return directory;
+    }
+
+    private Path dataOf(String server) {
+        return transferToOwner(volumes.of(server).root()).resolve("data");
     }
 
     /**
@@ -94,10 +103,10 @@ final class PostgresCluster implements AutoCloseable {
     }
 
     private void bootstrap(long items, Path logs) throws IOException {
-        Path primary = directory.resolve("primary");
+        Path primary = dataOf("primary");
         run("", "initdb", "--no-sync", "--no-locale", "--auth=trust", "--username=postgres", primary.toString());
         Files.writeString(primary.resolve("postgresql.conf"), SETTINGS, StandardOpenOption.APPEND);
-        startServer(primary, port, logs);
+        startServer("primary", port, logs);
         sql("""
                 SET synchronous_commit = local;
                 CREATE TABLE items AS SELECT id, 0::bigint AS requests, repeat(md5(id::text), 31) AS payload
@@ -105,11 +114,13 @@ final class PostgresCluster implements AutoCloseable {
                 ALTER TABLE items ADD PRIMARY KEY (id);
                 VACUUM ANALYZE items;""".formatted(items));
         for (String name : List.of("standby-1", "standby-2")) {
-            Path data = directory.resolve(name);
-            run("", "pg_basebackup", "--dbname=" + url(port), "--checkpoint=fast", "-R", "--pgdata=" + data);
-            startServer(data, Ports.allocate(), logs);
+            run("", "pg_basebackup", "--dbname=" + url(port), "--checkpoint=fast", "-R", "--pgdata=" + dataOf(name));
+            // The page cache of the copy is outside the server's memory limit.
+            volumes.of(name).remount();
+            startServer(name, Ports.allocate(), logs);
         }
         processes.getFirst().awaitUntil("both standbys replicate", this::hasBothStandbys, PATIENCE);
+        settle();
     }
 
     private boolean hasBothStandbys() {
@@ -117,10 +128,11 @@ final class PostgresCluster implements AutoCloseable {
                 .equals("2");
     }
 
-    private void startServer(Path data, int serverPort, Path logs) {
-        Path log = logs.resolve("postgres-" + data.getFileName() + ".log");
-        List<String> command = command("postgres", "-D", data.toString(), "--port=" + serverPort);
-        ChildProcess server = ChildProcess.start(command, disk.environment(TABLE_FILES), directory, log);
+    private void startServer(String name, int serverPort, Path logs) {
+        Path log = logs.resolve("postgres-" + name + ".log");
+        List<String> command = command("postgres", "-D", dataOf(name).toString(), "--port=" + serverPort);
+        ChildProcess server = ChildProcess.start(command, Map.of(), directory, log);
+        volumes.limitMemory(server);
         processes.add(server);
         server.awaitUntil("PostgreSQL is ready; see " + log, () -> isReady(serverPort), PATIENCE);
     }
@@ -134,13 +146,8 @@ final class PostgresCluster implements AutoCloseable {
         }
     }
 
-    /** The disk of all three servers. */
-    FaultyDisk disk() {
-        return disk;
-    }
-
-    void cacheTableFiles() throws IOException {
-        PageCache.load(directory, TABLE_FILES);
+    PodVolumes volumes() {
+        return volumes;
     }
 
     String version() {
@@ -165,14 +172,15 @@ final class PostgresCluster implements AutoCloseable {
         return Double.parseDouble(rate.group(1));
     }
 
-    /** Waits until the standbys have applied all commits, so that they use no CPU while another system is measured. */
-    void awaitReplay() {
-        disk.heal();
+    /** Like {@link VolumePool#settle}, and waits until the standbys have applied all commits. */
+    void settle() throws IOException {
+        volumes.limit(CloudVolume.Limits.NONE);
         String behind = "SELECT count(*) FROM pg_stat_replication WHERE replay_lsn < '"
                 + sql("SELECT pg_current_wal_flush_lsn()") + "'";
         processes
                 .getFirst()
                 .awaitUntil("the standbys have caught up", () -> sql(behind).equals("0"), PATIENCE);
+        volumes.limit(CloudVolume.Limits.GP3);
     }
 
     private String sql(String statements) {
@@ -197,9 +205,8 @@ final class PostgresCluster implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        disk.heal();
-        processes.forEach(process -> process.stop(PATIENCE));
+    public void close() throws IOException {
+        volumes.close();
         DirectoryTree.delete(directory);
     }
 }

@@ -68,6 +68,11 @@ record RandomItems(Dataset keys, Instant expires) {
                         + "\"Projection\":{\"ProjectionType\":\"ALL\"}}}]");
     }
 
+    Workload deleteIndex(String name) {
+        return request(
+                "UpdateTable", n -> ",\"GlobalSecondaryIndexUpdates\":[{\"Delete\":{\"IndexName\":\"" + name + "\"}}]");
+    }
+
     /** Enables the time to live. */
     Workload enableTimeToLive() {
         return request(

@@ -159,14 +159,11 @@ record Size(
     /** Smoke test of {@link #ISOLATION}. */
     static final Size ISOLATION_SMOKE = new Size(Subject.ISOLATION, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
-    /** A table that exceeds the block cache, on disks with latency. */
-    static final Size DISKS = new Size(
-            Subject.DISKS,
-            new WarmUp(Duration.ofSeconds(15), Duration.ofSeconds(75)),
-            Duration.ofSeconds(3),
-            Duration.ofSeconds(5),
-            List.of(96),
-            List.of(800_000L));
+    /** A table that exceeds the memory, on emulated cloud volumes. */
+    static final Size DISKS = disks(Duration.ofMinutes(2), 2_000_000L);
+
+    /** Like {@link #DISKS}, with 15 GB for each member and half an hour of overload. */
+    static final Size LARGE_DISKS = disks(Duration.ofMinutes(30), 15_000_000L);
 
     /** Smoke test of {@link #DISKS}. */
     static final Size DISKS_SMOKE = new Size(Subject.DISKS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
@@ -313,6 +310,11 @@ record Size(
         return new Size(subject, warmUp, measured, steady, List.of(Comparison.MOST_CONNECTIONS), List.of(10_000L));
     }
 
+    private static Size disks(Duration overload, long items) {
+        WarmUp warmUp = new WarmUp(Duration.ofSeconds(10), Duration.ofSeconds(20));
+        return new Size(Subject.DISKS, warmUp, Duration.ofSeconds(6), overload, List.of(96), List.of(items));
+    }
+
     private static Size vectors(Long... items) {
         Duration measured = Duration.ofSeconds(10);
         return new Size(Subject.VECTORS, UNTIL_SETTLED, measured, measured, List.of(1, 4), List.of(items));
@@ -346,6 +348,7 @@ record Size(
             case "isolation" -> ISOLATION;
             case "isolation-smoke" -> ISOLATION_SMOKE;
             case "disks" -> DISKS;
+            case "disks-large" -> LARGE_DISKS;
             case "disks-smoke" -> DISKS_SMOKE;
             case "groups" -> GROUPS;
             case "groups-smoke" -> GROUPS_SMOKE;
@@ -381,7 +384,7 @@ record Size(
             case "graph-smoke" -> GRAPH_SMOKE;
             default ->
                 throw new IllegalArgumentException("unknown SIZE " + name
-                        + "; use full, manual, smoke, vectors-fewer, data-less, peers-long, variants,"
+                        + "; use full, manual, smoke, vectors-fewer, data-less, disks-large, peers-long, variants,"
                         + " or one of peers, disks, groups, targets, flat, cells, tables, tenants, data,"
                         + " transactions,"
                         + " deliveries, sinks, freshness, backups, bulk, security, global, dax, isolation,"

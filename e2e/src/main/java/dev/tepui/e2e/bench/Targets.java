@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -224,32 +223,28 @@ final class Targets implements AutoCloseable {
         return new ManagedPool(pool, variant.checkout(), options);
     }
 
-    /**
-     * A new pool of three members with {@linkplain StandalonePool#attachFaultyDisk adjustable disks}. The caller closes
-     * it.
-     */
-    ManagedPool poolWithFaultyDisks(Variant variant) {
+    /** A new pool of three members on emulated cloud volumes. The caller closes it. */
+    VolumePool poolOnVolumes(Variant variant) throws IOException {
         List<String> options = memberOptions(variant.checkout());
-        StandalonePool pool = StandalonePool.prepare(
-                work.resolve("disks-" + restartablePools++), 3, addresses -> variant.environment());
+        Path directory = work.resolve("disks-" + restartablePools++);
+        PodVolumes volumes = new PodVolumes(directory);
+        StandalonePool members = StandalonePool.prepare(directory, 3, addresses -> variant.environment());
+        VolumePool pool =
+                new VolumePool(variant.title(), new ManagedPool(members, variant.checkout(), options), volumes);
         try {
-            IntStream.range(0, 3).forEach(pool::attachFaultyDisk);
-            pool.start(variant.checkout(), options);
+            members.placeData(name -> volumes.of(name).root().resolve("data"));
+            members.onStart(volumes::limitMemory);
+            members.start(variant.checkout(), options);
         } catch (RuntimeException e) {
             pool.close();
             throw e;
         }
-        return new ManagedPool(pool, variant.checkout(), options);
+        return pool;
     }
 
     /** A new PostgreSQL cluster with a table of this size. The caller closes it. */
     PostgresCluster postgres(long items) throws IOException {
         return PostgresCluster.start(items, work);
-    }
-
-    /** Loads the table files of all pools into the page cache. */
-    void cacheTableFiles() throws IOException {
-        PageCache.load(work, ".sst");
     }
 
     /** A new Kafka broker. The caller closes it. */

@@ -60,11 +60,13 @@ public final class StandalonePool implements AutoCloseable {
     private final Map<Member, FaultyDisk> disks = new HashMap<>();
     private Consumer<ChildProcess> onStart = process -> {};
     private List<String> launcher = List.of();
+    private Function<String, Path> dataDirectories;
     private Duration startUp;
 
     private StandalonePool(Path directory, int size, Function<List<String>, Map<String, String>> settings) {
         this.directory = directory;
         this.settings = settings;
+        this.dataDirectories = directory::resolve;
         this.subnet = Subnet.claim(directory.resolve("addresses"));
         addMembers(size);
     }
@@ -138,9 +140,14 @@ public final class StandalonePool implements AutoCloseable {
         launcher = List.of("setsid");
     }
 
+    /** Sets the data directory for each member's name. Call it before the pool starts. */
+    public void placeData(Function<String, Path> byName) {
+        dataDirectories = byName;
+    }
+
     /** The data directory of a member. */
     public Path dataDirectory(int index) {
-        return directory.resolve(members.get(index).name());
+        return dataDirectories.apply(members.get(index).name());
     }
 
     /** Starts the members of a {@link #prepare prepared} pool, and waits until it is ready at its newest version. */
@@ -339,7 +346,7 @@ public final class StandalonePool implements AutoCloseable {
                 "TEPUI_MEMBERS",
                 memberList(),
                 "TEPUI_DATA_DIR",
-                directory.resolve(member.name()).toString(),
+                dataDirectories.apply(member.name()).toString(),
                 "TEPUI_OBJECT_STORE",
                 "file://" + directory.resolve("objects").toAbsolutePath(),
                 "TEPUI_ARCHIVE_SECONDS",

@@ -1,7 +1,6 @@
 package dev.tepui.e2e.process;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -105,7 +103,7 @@ public final class FaultyDisk {
         Path control = directory.resolve("control").toAbsolutePath();
         try {
             Files.createDirectories(directory);
-            compile(library);
+            CSource.compile("faulty-disk.c", library, "-shared", "-fPIC");
             Files.write(control, new byte[FIRST_RULE + RULES * RULE_BYTES]);
             try (FileChannel file = FileChannel.open(control, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
                 return new FaultyDisk(
@@ -118,25 +116,9 @@ public final class FaultyDisk {
         }
     }
 
-    private static void compile(Path library) throws IOException {
-        try (InputStream resource = FaultyDisk.class.getResourceAsStream("faulty-disk.c")) {
-            String source = new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-            SystemTool.runWithInput(source, "gcc", "-O2", "-shared", "-fPIC", "-o", library.toString(), "-xc", "-");
-        } catch (MissingPrerequisiteException e) {
-            throw new MissingToolException("cannot compile faulty-disk.c: " + e.getMessage(), e);
-        }
-    }
-
     /** The environment variables that give a process this disk. */
     public Map<String, String> environment() {
         return environment;
-    }
-
-    /** Like {@link #environment()}, for another database whose table files have this text in their paths. */
-    public Map<String, String> environment(String tablePaths) {
-        Map<String, String> all = new HashMap<>(environment);
-        all.put("FAULTY_DISK_TABLES", tablePaths);
-        return all;
     }
 
     /** Adds a latency to every sync and read, and ends a hang. */

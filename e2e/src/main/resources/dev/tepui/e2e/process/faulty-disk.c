@@ -1,7 +1,6 @@
 // The library that FaultyDisk preloads into a process. It delays syncs and reads of table files, and applies rules that
 // make calls on some files fail or hang.
 // FAULTY_DISK names a file with a struct control, which FaultyDisk changes while the process runs.
-// The paths of table files contain FAULTY_DISK_TABLES, which defaults to RocksDB's suffix.
 #define _GNU_SOURCE
 #undef _FORTIFY_SOURCE
 #include <dirent.h>
@@ -67,8 +66,7 @@ static int is_table(int fd) {
     if (fd < 0 || fd >= FILES) return 0;
     if (kinds[fd] == UNKNOWN) {
         char path[PATH_MAX];
-        const char *tables = getenv("FAULTY_DISK_TABLES") ?: ".sst";
-        kinds[fd] = path_of(fd, path) && strstr(path, tables) ? TABLE : OTHER;
+        kinds[fd] = path_of(fd, path) && strstr(path, ".sst") ? TABLE : OTHER;
     }
     return kinds[fd] == TABLE;
 }

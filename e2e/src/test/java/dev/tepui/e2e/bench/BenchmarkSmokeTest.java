@@ -85,8 +85,8 @@ class BenchmarkSmokeTest {
         Prerequisites.orSkip(PostgresCluster::binaries);
 
         assertThat(report(Size.DISKS_SMOKE))
-                .containsPattern("\\| Updates/s, 1 ms( \\| [1-9][^|]+\\)){2} \\|")
-                .contains("| PostgreSQL ", "beside puts of 60 KB |");
+                .containsPattern("\\| Updates/s( \\| [1-9][^|]+\\)){2} \\|")
+                .contains("| PostgreSQL ", "| Beside a move: write p99 in ms |");
     }
 
     @Slow

@@ -219,8 +219,8 @@ final class DataFiles implements Engines {
         // What an export pins grows until it ends, so it hurries on a volume that is low.
         BooleanSupplier isLow = () -> pool.resourcePressure().disk().low();
         Supplier<Pacer> pacers = () -> budget.pacer(Work.SNAPSHOT).unless(isLow);
-        store.paceExports(pacers);
-        consensus.limitSnapshots(new SnapshotLimits(pacers, volume().copySpace()));
+        store.paceTransfers(pacers);
+        consensus.limitSnapshots(new SnapshotLimits(pacers, volume().copySpace(), store::verifyEarly));
         scheduler.register(consensus.purge().monitor());
         scheduler.register(
                 closing.add(consensus.monitorDisk(store.databaseDirectory())).task());

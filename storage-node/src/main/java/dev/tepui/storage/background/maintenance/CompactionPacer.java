@@ -55,9 +55,12 @@ public final class CompactionPacer implements Worker {
         // RocksDB holds the lock of its properties during some disk operations, which must not block the timer.
         Executor thread = runner.lane("compaction-pacing", 1);
         this.task = new PeriodicTask("compaction-pacing", PERIOD_MILLIS, runner, () -> {
-            boolean isCongested = syncs.pollCongestion();
-            return isActive || isCongested || budget.isLimited() || compactions.transferredBytes() != transferredBytes
-                    ? CompletableFuture.runAsync(() -> adapt(isCongested), thread)
+            SyncDelays.Verdict verdict = syncs.poll();
+            return isActive
+                            || verdict != SyncDelays.Verdict.UNKNOWN
+                            || budget.isLimited()
+                            || compactions.transferredBytes() != transferredBytes
+                    ? CompletableFuture.runAsync(() -> adapt(verdict), thread)
                     : CompletableFuture.completedFuture(null);
         });
     }
@@ -67,12 +70,12 @@ public final class CompactionPacer implements Worker {
         task.start();
     }
 
-    private void adapt(boolean isCongested) {
+    private void adapt(SyncDelays.Verdict verdict) {
         long bytes = compactions.transferredBytes() - transferredBytes;
         transferredBytes += bytes;
         Compactions.Backlog backlog = compactions.backlog();
         budget.charge(Work.COMPACTION, Costs.ofBytes(bytes / TRANSFERS), factor);
-        budget.recordStore(bytes, isCongested, backlog.cycles());
+        budget.recordStore(bytes, verdict, backlog.cycles());
         factor = budget.isLimited() ? cpuFactor(backlog) : Double.POSITIVE_INFINITY;
         double byCpu = factor * CPU_SHARE * budget.cpus() * TRANSFERS * Pacer.BYTES_PER_MICRO * 1e6;
         double byDisk = Math.max(budget.compactionBytesPerSecond(), diskFloor(backlog));

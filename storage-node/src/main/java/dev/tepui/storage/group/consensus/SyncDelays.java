@@ -16,6 +16,15 @@ public final class SyncDelays {
     /** Slow, so that minutes of congestion do not become usual, but a volume that stays slower does. */
     private static final double RISE_WEIGHT = 0.0005;
 
+    /** The result of a poll. */
+    public enum Verdict {
+        /** There were too few syncs, which are kept for the next poll. */
+        UNKNOWN,
+        CALM,
+        /** Most syncs were late. A busy CPU delays only some. */
+        CONGESTED
+    }
+
     /** 0 until it is known. */
     private double usualNanos;
 
@@ -30,13 +39,10 @@ public final class SyncDelays {
         fastestNanos = Math.min(fastestNanos, nanos);
     }
 
-    /**
-     * Returns whether most syncs since the last poll were late. A busy CPU delays only some. Too few syncs are kept for
-     * the next poll.
-     */
-    public synchronized boolean pollCongestion() {
+    /** Judges the syncs since the last verdict. */
+    public synchronized Verdict poll() {
         if (samples < SAMPLES_MIN) {
-            return false;
+            return Verdict.UNKNOWN;
         }
         boolean isCongested = 2 * late > samples;
         double weight = usualNanos == 0 ? 1 : fastestNanos < usualNanos ? FALL_WEIGHT : RISE_WEIGHT;
@@ -44,6 +50,6 @@ public final class SyncDelays {
         fastestNanos = Long.MAX_VALUE;
         samples = 0;
         late = 0;
-        return isCongested;
+        return isCongested ? Verdict.CONGESTED : Verdict.CALM;
     }
 }

@@ -97,7 +97,7 @@ public final class TrainingRun {
         byte[] key = new byte[32];
         new SecureRandom().nextBytes(key);
         Files.write(
-                Files.createDirectories(directory.resolve("keys")).resolve("training"),
+                Files.createDirectories(directory.resolve("keys")).resolve("key-1"),
                 Base64.getEncoder().encode(key));
         List<Node> nodes = ZONES.stream()
                 .map(zone -> Configuration.from(environment(zone)))

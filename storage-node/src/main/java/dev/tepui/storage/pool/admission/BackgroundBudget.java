@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.admission;
 
+import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.Stages;
 import java.util.EnumMap;
@@ -80,11 +81,12 @@ public final class BackgroundBudget {
     private final Account shared;
     private final Account ofDisk;
     private final Account ofWrites;
-    private final DiskBudget disk = new DiskBudget();
     private final Map<Work, Account> urgent = new EnumMap<>(Work.class);
     private volatile long requestNanos;
     private volatile double backlogCycles;
+    private DiskBudget disk = new DiskBudget();
     private long storeRecordedNanos;
+    private long syncsJudgedNanos;
     private double cpus;
     private double spareCpus;
     private boolean wasUsed;
@@ -100,6 +102,7 @@ public final class BackgroundBudget {
         ofWrites = new Account(now);
         storeRecordedNanos = now;
         requestNanos = now - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+        syncsJudgedNanos = requestNanos;
         for (Work work : Work.values()) {
             totals.put(work, new Totals(0, 0));
             urgent.put(work, new Account(now));
@@ -168,14 +171,20 @@ public final class BackgroundBudget {
      * Records the time since the last call.
      *
      * @param compactedBytes what flushes and compactions have read and written
-     * @param wasCongested whether the volume has delayed clients
+     * @param syncs whether the volume has delayed the Raft log
      * @param cycles the store's backlog of compactions
      */
-    public synchronized void recordStore(long compactedBytes, boolean wasCongested, double cycles) {
+    public synchronized void recordStore(long compactedBytes, SyncDelays.Verdict syncs, double cycles) {
         long now = timing.nowNanos();
         double seconds = Math.max(1e-3, (now - storeRecordedNanos) / 1e9);
         storeRecordedNanos = now;
-        disk.advance(seconds, compactedBytes, wasCongested);
+        // A follower without requests of its own still delays those of its leaders, as long as it syncs often.
+        if (isLimited() || now - syncsJudgedNanos < TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS)) {
+            disk.advance(seconds, compactedBytes, syncs == SyncDelays.Verdict.CONGESTED);
+        } else {
+            disk = new DiskBudget();
+        }
+        syncsJudgedNanos = syncs == SyncDelays.Verdict.UNKNOWN ? syncsJudgedNanos : now;
         backlogCycles = cycles + (backlogCycles - cycles) * Math.exp(-seconds / BACKLOG_MEAN_SECONDS);
     }
 

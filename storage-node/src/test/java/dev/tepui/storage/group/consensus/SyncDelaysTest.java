@@ -11,7 +11,7 @@ class SyncDelaysTest {
 
     private boolean isCongested(double... millis) {
         DoubleStream.of(millis).forEach(each -> delays.record((long) (each * 1e6)));
-        return delays.pollCongestion();
+        return delays.poll() == SyncDelays.Verdict.CONGESTED;
     }
 
     @Test

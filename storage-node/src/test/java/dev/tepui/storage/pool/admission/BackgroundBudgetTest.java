@@ -3,6 +3,8 @@ package dev.tepui.storage.pool.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.tepui.storage.group.consensus.SyncDelays.Verdict;
+import dev.tepui.storage.task.Pacer;
 import org.junit.jupiter.api.Test;
 
 /** Simulates background work beside clients. */
@@ -56,6 +58,23 @@ class BackgroundBudgetTest {
         flood.stop();
         member.time.pass(BackgroundBudget.IDLE_MILLIS + 1_000);
         assertThat(budget.isLimited()).isFalse();
+    }
+
+    @Test
+    void shouldLimitAFollowerOnlyWhileItsCongestedVolumeServesWrites() {
+        run(Work.SNAPSHOT, 8);
+        for (int poll = 0; poll < 10; poll++) {
+            member.time.pass(200);
+            budget.recordStore(0, Verdict.CONGESTED, 0);
+        }
+        double floorCpus = DiskBudget.FLOOR_BYTES_PER_SECOND / Pacer.BYTES_PER_MICRO / 1e6;
+        assertThat(cpusOf(Work.SNAPSHOT)).isCloseTo(floorCpus, withinPercentage(5));
+
+        budget.recordStore(0, Verdict.CONGESTED, 0);
+
+        assertThat(budget.dependsOnStore())
+                .as("after ten seconds without a verdict")
+                .isFalse();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.tepui.storage.group.consensus.SyncDelays.Verdict;
 import dev.tepui.storage.pool.admission.SimulatedMember.Client;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,7 @@ class WriteThrottleTest {
             member.measure(0, PERIOD_MILLIS);
             sum += client.share();
             cycles = Math.max(0, cycles + (client.share() / sustainedShare - 1) * PERIOD_MILLIS / 1e3 / CYCLE_SECONDS);
-            budget.recordStore(0, false, cycles);
+            budget.recordStore(0, Verdict.CALM, cycles);
         }
         return sum / periods;
     }
@@ -49,7 +50,7 @@ class WriteThrottleTest {
         Client flood = member.writer(1, 1).closedLoop(500);
         Client light = member.writer(2, 1).openLoop(20);
         member.time.pass(60_000);
-        budget.recordStore(0, false, 100);
+        budget.recordStore(0, Verdict.CALM, 100);
 
         member.measure(2_000, 10_000);
 
@@ -61,7 +62,7 @@ class WriteThrottleTest {
     @Test
     void shouldSlowJobsThatAddItemsBeforeClients() {
         member.time.pass(60_000);
-        budget.recordStore(0, false, 2);
+        budget.recordStore(0, Verdict.CALM, 2);
 
         assertThat(budget.charge(Work.LOAD, 1_000_000, 1)).isGreaterThan(1_000);
         assertThat(budget.charge(Work.EXPIRY, 1_000_000, 1)).isZero();

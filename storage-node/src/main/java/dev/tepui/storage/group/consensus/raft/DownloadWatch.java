@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>It syncs the current file in small steps. JRaft syncs only a complete file, which would delay the fsyncs of all
  *       Raft logs on that disk for a tenth of a second.
+ *   <li>It reports each complete file, which can then be verified from the page cache while the next one arrives.
  *   <li>It ends the download at the first failure. JRaft would try each remaining file for two seconds.
  * </ul>
  */
@@ -26,16 +28,26 @@ final class DownloadWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DownloadWatch.class);
     private static final Duration PERIOD = Duration.ofMillis(50);
 
-    private DownloadWatch() {}
+    private final Path directory;
+    private final Consumer<Path> received;
+
+    /** Null before the first file. */
+    private File current;
+
+    private DownloadWatch(Path directory, Consumer<Path> received) {
+        this.directory = directory;
+        this.received = received;
+    }
 
     /** Runs until the copy has ended. The directory need not exist yet. */
-    static void start(SnapshotCopier copier, Path directory) {
+    static void start(SnapshotCopier copier, Path directory, Consumer<Path> received) {
+        DownloadWatch watch = new DownloadWatch(directory, received);
         Thread.ofPlatform().daemon().name("snapshot-download").start(() -> {
             Thread copying = Thread.startVirtualThread(() -> join(copier));
             try {
                 while (!copying.join(PERIOD)) {
                     if (copier.isOk()) {
-                        syncNewest(directory);
+                        watch.poll();
                     } else {
                         copier.cancel();
                     }
@@ -54,12 +66,17 @@ final class DownloadWatch {
         }
     }
 
-    private static void syncNewest(Path directory) {
+    /** Misses the files that arrive between two polls, which are small. */
+    private void poll() {
         File[] files = directory.toFile().listFiles(File::isFile);
         if (files == null || files.length == 0) {
             return;
         }
         File newest = Collections.max(Arrays.asList(files), Comparator.comparingLong(File::lastModified));
+        if (current != null && !current.equals(newest)) {
+            received.accept(current.toPath());
+        }
+        current = newest;
         try (FileChannel channel = FileChannel.open(newest.toPath())) {
             channel.force(false);
         } catch (IOException e) {

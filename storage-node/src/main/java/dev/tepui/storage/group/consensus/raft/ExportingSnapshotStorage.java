@@ -58,7 +58,7 @@ final class ExportingSnapshotStorage extends LocalSnapshotStorage {
         sources.downloads().beginDownload();
         SnapshotCopier copier = super.startToCopyFrom(uri, options);
         if (copier != null) {
-            DownloadWatch.start(copier, incoming);
+            DownloadWatch.start(copier, incoming, sources.limits().received());
         }
         return copier;
     }

@@ -15,6 +15,7 @@ import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Pacer;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +39,9 @@ import org.slf4j.LoggerFactory;
  *   <li>It is announced at once, because JRaft asks for it under the lock that heartbeats to the follower need.
  *   <li>The follower's first request takes a snapshot of the store, and gets the list of files. The follower may also
  *       reject the announcement, for example while it is still connecting to the leader.
- *   <li>The first request for each file writes it on another thread, and deletes the previous one. A request that would
- *       wait too long for that gets a retry response.
+ *   <li>The first request for each file writes it on another thread, and deletes the previous one. The file is sent
+ *       while it grows, so that both volumes work at the same time. A request that would wait too long gets a retry
+ *       response.
  *   <li>It ends when the follower has imported the files, stops requesting them, or the volume has no room for it.
  * </ol>
  */
@@ -48,6 +51,8 @@ final class GroupExport implements FileReader {
 
     /** Well below the timeout of the request. */
     private static final long WAIT_MILLIS = 2_000;
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     /** The slowest import that the leader waits for: 5 MB/s. */
     private static final long IMPORT_BYTES_PER_MILLI = 5_000;
@@ -102,10 +107,11 @@ final class GroupExport implements FileReader {
     public int readFile(ByteBufferCollector buffer, String file, long offset, long maxCount)
             throws RetryAgainException {
         try {
-            stepFor(file).get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+            int count = Math.clamp(maxCount, 1, raftOptions.getMaxByteCountPerRpc());
+            awaitBytes(file, offset + count);
             // JRaft would grow the buffer in steps of 1 KiB and copy it each time.
-            buffer.setBuffer(ByteBuffer.allocate(Math.clamp(maxCount, 1, raftOptions.getMaxByteCountPerRpc())));
-            int read = files.readFile(buffer, file, offset, maxCount);
+            buffer.setBuffer(ByteBuffer.allocate(count));
+            int read = files.readFile(buffer, file, offset, count);
             sentBytes.addAndGet(buffer.getBuffer().position());
             // The follower requests one piece at a time.
             pacer.paceBytes(buffer.getBuffer().position());
@@ -124,6 +130,21 @@ final class GroupExport implements FileReader {
             Thread.currentThread().interrupt();
         }
         throw new RetryAgainException("the file of the Raft snapshot is not available");
+    }
+
+    /** Waits until a file is complete, or has more than this many bytes, so that a reader cannot mistake its end. */
+    private void awaitBytes(String file, long bytes)
+            throws RetryAgainException, ExecutionException, InterruptedException, TimeoutException {
+        CompletableFuture<Void> step = stepFor(file);
+        File written = directory.resolve(file).toFile();
+        long deadline = Utils.monotonicMs() + WAIT_MILLIS;
+        while (!step.isDone() && Utils.monotonicMs() < deadline) {
+            if (file.startsWith(STATE_PREFIX) && written.length() > bytes) {
+                return;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        step.get(0, TimeUnit.MILLISECONDS);
     }
 
     private synchronized CompletableFuture<Void> stepFor(String file) throws RetryAgainException {

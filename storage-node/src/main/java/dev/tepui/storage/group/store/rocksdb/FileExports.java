@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
@@ -39,7 +38,6 @@ final class FileExports {
     private final StoredValues values;
     private final NativeCallGate gate;
     private final long fileBytes;
-    private volatile Supplier<Pacer> pacers = () -> Pacer.NONE;
     private volatile long firstValidSequence;
 
     FileExports(Function<Family, SstFiles> tables, StoredValues values, NativeCallGate gate, long fileBytes) {
@@ -49,22 +47,17 @@ final class FileExports {
         this.fileBytes = fileBytes;
     }
 
-    void pace(Supplier<Pacer> exportPacers) {
-        pacers = exportPacers;
-    }
-
     /** Fails the exports of earlier snapshots, which do not keep their data when a table file is deleted. */
     void invalidateBefore(long sequence) {
         firstValidSequence = sequence;
     }
 
     /** Splits the ranges where the store's own files end. */
-    SequencedMap<String, ExportedFile> plan(RocksSnapshot view, List<Store.Range> ranges) {
+    SequencedMap<String, ExportedFile> plan(RocksSnapshot view, List<Store.Range> ranges, Pacer pacer) {
         SequencedMap<String, ExportedFile> files = new LinkedHashMap<>();
         Optional<KeyRing.Parcel> parcel = values.newParcel();
         parcel.ifPresent(key -> files.put(KEY, file -> Files.write(file, key.wrapped())));
         DataKey key = parcel.map(KeyRing.Parcel::key).orElse(null);
-        Pacer pacer = pacers.get();
         Map<Family, SstFiles> known = new EnumMap<>(Family.class);
         for (int i = 0; i < ranges.size(); i++) {
             Family family = ranges.get(i).family();

@@ -13,14 +13,19 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.task.Batches;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.storage.task.Pacer;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -33,9 +38,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 import org.rocksdb.SstFileWriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Imports the files of {@link FileExports}. With encryption at rest, it rewrites them with this member's keys. */
 final class FileImports {
+    private static final Logger LOG = LoggerFactory.getLogger(FileImports.class);
+
     /** Files that overlap other data enter the upper levels, so an import adds a few at a time. */
     private static final int FILES_AT_ONCE = 2;
 
@@ -50,6 +59,21 @@ final class FileImports {
     /** Clients may keep the backlog high, so a batch waits only until compactions have done more than it will cause. */
     private static final long WAITED_BYTES_MAX = 2L << 30;
 
+    /** The files of aborted downloads are never imported. */
+    private static final int VERIFIED_MAX = 10_000;
+
+    /** Identifies the content of a file, also after its directory has been renamed. */
+    private record Version(Object inode, long bytes, FileTime modified) {
+        static Version of(Path file) throws IOException {
+            BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+            return new Version(found.fileKey(), found.size(), found.lastModifiedTime());
+        }
+    }
+
+    /** @param copyKey null if the received values are plain */
+    private record Rewriting(DataKey copyKey, Pacer pacer) {}
+
+    private final Set<Version> verified = ConcurrentHashMap.newKeySet();
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
     private final StoredValues values;
@@ -74,13 +98,27 @@ final class FileImports {
         this.reserveBytes = reserveBytes;
     }
 
+    /** Lets {@link #verify} skip a file if it is intact. Otherwise that reads it again, and reports why it is not. */
+    void verifyEarly(Path file) {
+        if (verified.size() > VERIFIED_MAX) {
+            verified.clear();
+        }
+        try {
+            Version version = Version.of(file);
+            RocksFiles.verifyTable(file, false);
+            verified.add(version);
+        } catch (IOException | RocksDBException e) {
+            LOG.debug("cannot verify a received file yet file={} reason={}", file, FailureText.of(e));
+        }
+    }
+
     void verify(Path source, List<String> names) {
         for (String name : names) {
             Path file = source.resolve(name);
             try {
                 if (name.equals(FileExports.KEY)) {
                     BinaryReader.ofChecksummed(Files.readAllBytes(file));
-                } else {
+                } else if (!verified.remove(Version.of(file))) {
                     RocksFiles.verifyTable(file, false);
                 }
             } catch (IOException | EncodingException | RocksDBException e) {
@@ -94,8 +132,9 @@ final class FileImports {
         }
     }
 
-    void importFiles(Path received, List<String> names) {
-        DataKey key = names.contains(FileExports.KEY) ? openKey(received.resolve(FileExports.KEY)) : null;
+    void importFiles(Path received, List<String> names, Pacer pacer) {
+        Rewriting rewriting = new Rewriting(
+                names.contains(FileExports.KEY) ? openKey(received.resolve(FileExports.KEY)) : null, pacer);
         Map<Family, List<String>> byFamily = new EnumMap<>(Family.class);
         names.stream()
                 .filter(name -> !name.equals(FileExports.KEY))
@@ -114,7 +153,7 @@ final class FileImports {
                         importBatch(
                                 family.getKey(),
                                 batch.stream().map(source::resolve).toList(),
-                                key,
+                                rewriting,
                                 work,
                                 consumes);
                     }
@@ -138,7 +177,7 @@ final class FileImports {
         return received.toFile().getUsableSpace() > neededBytes;
     }
 
-    private void importBatch(Family family, List<Path> files, DataKey copyKey, Path work, boolean consumes)
+    private void importBatch(Family family, List<Path> files, Rewriting rewriting, Path work, boolean consumes)
             throws IOException, RocksDBException {
         List<String> own = new ArrayList<>();
         for (Path file : files) {
@@ -146,7 +185,7 @@ final class FileImports {
             if (values.ring() == null) {
                 linkOrCopy(file, target);
             } else {
-                rewrite(family, file, copyKey, target);
+                rewrite(family, file, rewriting, target);
             }
             own.add(target.toString());
             if (consumes) {
@@ -191,11 +230,13 @@ final class FileImports {
     }
 
     /** Rewrites a file with its values in this member's stored form. */
-    private void rewrite(Family family, Path from, DataKey copyKey, Path to) throws RocksDBException {
+    private void rewrite(Family family, Path from, Rewriting rewriting, Path to) throws RocksDBException {
+        DataKey copyKey = rewriting.copyKey();
         try (NativeHandles handles = new NativeHandles()) {
             SstFileReader reader = handles.own(new SstFileReader(handles.own(new Options())));
             reader.open(from.toString());
-            ReadOptions reads = handles.own(new ReadOptions()).setFillCache(false);
+            ReadOptions reads =
+                    handles.own(new ReadOptions()).setFillCache(false).setReadaheadSize(RocksTuning.READ_AHEAD_BYTES);
             SstFileReaderIterator entries = handles.own(reader.newIterator(reads));
             SstFileWriter writer = handles.own(
                     new SstFileWriter(RocksTuning.exportedWrites(handles), RocksTuning.exportedFile(handles)));
@@ -204,6 +245,8 @@ final class FileImports {
                 byte[] key = entries.key();
                 byte[] value = entries.value();
                 writer.put(key, values.seal(family, key, copyKey == null ? value : copyKey.open(key, value)));
+                // Each byte is read and written.
+                rewriting.pacer().paceBytes(2L * (key.length + value.length));
             }
             entries.status();
             writer.finish();

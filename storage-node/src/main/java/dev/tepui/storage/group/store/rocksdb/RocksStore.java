@@ -81,6 +81,7 @@ public final class RocksStore implements Store {
     private final FlushOptions flushOptions;
     private final CompactRangeOptions encryptingCompaction;
     private final CompactRangeOptions reclaimingCompaction;
+    private volatile Supplier<Pacer> pacers = () -> Pacer.NONE;
 
     private RocksStore(
             DataDirectory directory,
@@ -291,7 +292,7 @@ public final class RocksStore implements Store {
     public SequencedMap<String, ExportedFile> exportRanges(Snapshot view, List<Range> ranges) {
         gate.enter();
         try {
-            return exports.plan((RocksSnapshot) view, ranges);
+            return exports.plan((RocksSnapshot) view, ranges, pacers.get());
         } finally {
             gate.leave();
         }
@@ -303,7 +304,7 @@ public final class RocksStore implements Store {
         try {
             // RocksDB would block all writes while it flushes a memtable that overlaps a file.
             sharedFlush.run();
-            statistics.writeAny(() -> imports.importFiles(export, files));
+            statistics.writeAny(() -> imports.importFiles(export, files, pacers.get()));
         } finally {
             gate.leave();
         }
@@ -330,9 +331,14 @@ public final class RocksStore implements Store {
         return directory.database();
     }
 
-    /** Paces each later export with a pacer from the supplier. */
-    public void paceExports(Supplier<Pacer> pacers) {
-        exports.pace(pacers);
+    /** Paces each later export and import with a pacer from the supplier. */
+    public void paceTransfers(Supplier<Pacer> transferPacers) {
+        pacers = transferPacers;
+    }
+
+    /** Verifies a received file while it is in the page cache, so that {@link #verifyFiles} need not read it. */
+    public void verifyEarly(Path file) {
+        imports.verifyEarly(file);
     }
 
     /** Returns the control of the store's flushes and compactions. */

@@ -207,7 +207,10 @@ class GroupExportTest {
         CopySpace space = new CopySpace(freeBytes::get, () -> RESERVE_BYTES);
         return new GroupExport(
                 new ExportingSnapshotStorage.Sources(
-                        machine, executor, new SnapshotLimits(() -> Pacer.NONE, space), new DownloadThrottle(space)),
+                        machine,
+                        executor,
+                        new SnapshotLimits(() -> Pacer.NONE, space, file -> {}),
+                        new DownloadThrottle(space)),
                 directory.resolve("export"),
                 new RaftOptions(),
                 META);
