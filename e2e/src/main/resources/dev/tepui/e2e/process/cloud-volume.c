@@ -14,7 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { SECOND = 1000000000, BURST_NANOS = 10000000, REQUESTS_MAX = 64 };
+enum { SECOND = 1000000000, BURST_NANOS = 10000000, REQUESTS_MAX = 64, WRITE_BACK_BYTES = 16 << 10 };
 
 // A limit of 0 is no limit.
 static volatile struct control { int64_t latency_nanos, operations_per_second, bytes_per_second; } *control;
@@ -55,7 +55,10 @@ static int on_read(const char *path, char *buffer, size_t size, off_t offset, st
 
 static int on_write(const char *path, const char *buffer, size_t size, off_t offset, struct fuse_file_info *file) {
     struct timespec end = admit(size);
-    return finish(pwrite(image, buffer, size, offset), end);
+    ssize_t written = pwrite(image, buffer, size, offset);
+    // The host would write gigabytes back at once, and delay the reads of all volumes by a second.
+    if (written >= WRITE_BACK_BYTES) sync_file_range(image, offset, size, SYNC_FILE_RANGE_WRITE);
+    return finish(written, end);
 }
 
 // Discarded blocks return their space to the host.

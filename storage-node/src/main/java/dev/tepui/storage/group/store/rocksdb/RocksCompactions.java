@@ -21,13 +21,15 @@ record RocksCompactions(
         gate.enter();
         try {
             double cycles = 0;
+            long flushing = 0;
             for (ColumnFamilyHandle family : families) {
+                flushing = Math.max(flushing, database.getLongProperty(family, "rocksdb.num-immutable-mem-table"));
                 cycles = Math.max(cycles, cyclesOf(family));
             }
-            boolean isFlushing = sum("num-immutable-mem-table") > 0;
-            // Writes stall if the next memtable fills up before the flush ends.
-            double memtable = isFlushing ? 2.0 * sum("cur-size-active-mem-table") / limits.memtableBytes() : 0;
-            return new Backlog(isFlushing, Math.min(memtable, 1), cycles);
+            // Writes stall if the next two memtables fill up before the flush ends.
+            double urgency =
+                    flushing == 0 ? 0 : flushing - 1 + 2.0 * sum("cur-size-active-mem-table") / limits.memtableBytes();
+            return new Backlog(flushing > 0, Math.min(urgency, 1), cycles);
         } catch (RocksDBException e) {
             throw new StoreException("reading properties of the database failed: " + e.getMessage(), e);
         } finally {

@@ -161,6 +161,8 @@ final class RocksTuning {
                 .setTableFormatConfig(table)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(limits.memtableBytes())
+                // A purge of the Raft log flushes at any time, and must not stop writes if another flush is running.
+                .setMaxWriteBufferNumber(3)
                 .setTargetFileSizeBase(limits.fileBytes())
                 .setMaxBytesForLevelBase(limits.baseLevelBytes())
                 .setMaxBytesForLevelMultiplier(StoreLimits.LEVEL_RATIO)

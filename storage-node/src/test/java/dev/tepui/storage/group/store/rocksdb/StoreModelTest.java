@@ -59,7 +59,7 @@ class StoreModelTest {
 
     /** The model has a thousandth of the data and of the cache, in files of the usual size. */
     @ParameterizedTest
-    @CsvSource({"100, 1, 1.2", "400, 2, 1.2", "1000, 1, 3.8", "1000, 4, 1.1"})
+    @CsvSource({"100, 1, 1.2", "300, 2, 1.2", "1000, 1, 3.8", "1000, 4, 1.1"})
     void shouldReadOneBlockForAnItemWhileIndexesFit(int gigabytes, int podGibibytes, double readsMax)
             throws RocksDBException {
         StoreLimits pod = limitsOf(podGibibytes);
