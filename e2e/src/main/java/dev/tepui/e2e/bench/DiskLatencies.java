@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
  * turns, and each figure is the median of its turns. The environment variable {@code SCENARIOS} selects some scenarios.
  */
 final class DiskLatencies {
-    private static final int RATE_TURNS = 7;
+    private static final int RATE_TURNS = 5;
     private static final int RESTART_TURNS = 3;
 
     /** An operation in the form of each system. */

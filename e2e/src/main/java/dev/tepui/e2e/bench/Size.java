@@ -160,7 +160,7 @@ record Size(
     static final Size ISOLATION_SMOKE = new Size(Subject.ISOLATION, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
     /** A table that exceeds the memory, on emulated cloud volumes. */
-    static final Size DISKS = disks(Duration.ofMinutes(2), 2_000_000L);
+    static final Size DISKS = disks(Duration.ofMinutes(1), 1_500_000L);
 
     /** Like {@link #DISKS}, with 15 GB for each member and half an hour of overload. */
     static final Size LARGE_DISKS = disks(Duration.ofMinutes(30), 15_000_000L);

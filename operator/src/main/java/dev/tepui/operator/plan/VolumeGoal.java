@@ -151,15 +151,17 @@ record VolumeGoal(ObservedPool observed) {
      * Whether a PVC may have missed a change, because its member did not run. A member that stopped before it joined
      * the pool leaves a PVC without labels.
      */
-    boolean isReturning(Member member, PersistentVolumeClaim claim) {
+    boolean isReturning(PersistentVolumeClaim claim) {
         return VolumeLabels.hasState(claim, State.Superseded)
-                || VolumeLabels.get(claim, VolumeLabels.STATE) == null && observed.isUnplaced(member.host());
+                || VolumeLabels.get(claim, VolumeLabels.STATE) == null
+                        && observed.placement().isPresent()
+                        && observed.placedHosts().stream()
+                                .map(Member::podOf)
+                                .noneMatch(VolumeLabels.podOf(claim)::equals);
     }
 
     private Stream<PersistentVolumeClaim> returning() {
-        return Member.of(observed.pool()).stream()
-                .flatMap(member -> Stream.ofNullable(observed.claims().get(member.claim()))
-                        .filter(claim -> isReturning(member, claim)));
+        return observed.claims().values().stream().filter(this::isReturning);
     }
 
     private Optional<Quantity> recordedSize() {

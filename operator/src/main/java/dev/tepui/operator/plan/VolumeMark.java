@@ -50,7 +50,7 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                 && Objects.equals(change.status().size(), wanted.membership().size());
         Stream<VolumeMark> running = shape.runningMembers().stream()
                 .flatMap(member -> Stream.ofNullable(observed.claims().get(member.claim()))
-                        .filter(claim -> isRecorded || !new VolumeGoal(observed).isReturning(member, claim))
+                        .filter(claim -> isRecorded || !new VolumeGoal(observed).isReturning(claim))
                         .map(claim -> {
                             boolean serves = placed.contains(member.pod()) && observed.isReady(member.host());
                             return of(claim, state(claim, serves, change.step()), wanted, member.cell() == 0);

@@ -16,6 +16,9 @@ import java.util.SequencedMap;
  * <p>Thread-safe. All methods may block on the disk; failures throw {@link StoreException}.
  */
 public interface Store extends ReadView, AutoCloseable {
+    /** The rate of the slowest import, for which its sender must wait. */
+    long IMPORT_BYTES_PER_SECOND_MIN = 5_000_000;
+
     /** Applies a batch atomically; readers see all of it or nothing. Not yet durable. */
     void write(WriteBatch batch);
 

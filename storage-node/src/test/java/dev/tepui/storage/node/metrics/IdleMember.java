@@ -53,7 +53,7 @@ final class IdleMember {
         List.of(
                         new NodeMetrics(sources()),
                         writePath(),
-                        new IndexMemoryMetrics(() -> Optional.of(new NodeStatus.IndexMemory(0, 1, 1))),
+                        indexMemory(),
                         new AdmissionMetrics(new Admission(new VirtualTime(), 2)),
                         new TableSizeMetrics(new TableSizeMetrics.Sources(
                                 () -> catalogue, new InMemoryPool(), group -> true, replicas)),
@@ -76,6 +76,10 @@ final class IdleMember {
     static IntegrityMetrics integrity() {
         IntegrityState.Scrub scrub = new IntegrityState.Scrub(null, null, 0, 0);
         return new IntegrityMetrics(() -> new IntegrityState(1, 0, scrub, List.of(), List.of(), false), () -> 0);
+    }
+
+    static IndexMemoryMetrics indexMemory() {
+        return new IndexMemoryMetrics(() -> Optional.of(new NodeStatus.IndexMemory(0, 1, 1)));
     }
 
     static WritePathMetrics writePath() {

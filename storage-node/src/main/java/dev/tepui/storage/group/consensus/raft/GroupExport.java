@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.storage.snapshot.local.SnapshotFileReader;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import com.alipay.sofa.jraft.util.Utils;
 import dev.tepui.storage.group.consensus.StateExport;
+import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Pacer;
@@ -53,9 +54,6 @@ final class GroupExport implements FileReader {
     private static final long WAIT_MILLIS = 2_000;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-
-    /** The slowest import that the leader waits for: 5 MB/s. */
-    private static final long IMPORT_BYTES_PER_MILLI = 5_000;
 
     private final ExportingSnapshotStorage.Sources sources;
     private final Pacer pacer;
@@ -193,7 +191,7 @@ final class GroupExport implements FileReader {
     /** Aborts the export if it makes no progress, or if what it pins leaves the volume no room. Non-blocking. */
     void enforceLimits(long nowMillis) {
         long idleMillis = nowMillis - progressMillis;
-        long importMillis = hasSentAll() ? sentBytes.get() / IMPORT_BYTES_PER_MILLI : 0;
+        long importMillis = hasSentAll() ? 1_000 * sentBytes.get() / Store.IMPORT_BYTES_PER_SECOND_MIN : 0;
         boolean hasRoom = sources.limits().space().allowsMore();
         if (idleMillis > StateExport.IDLE_MAX_MILLIS + importMillis || !hasRoom) {
             LOG.warn(

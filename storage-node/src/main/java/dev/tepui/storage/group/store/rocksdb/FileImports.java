@@ -8,6 +8,7 @@ import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamageReports;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.EncodingException;
@@ -48,16 +49,13 @@ final class FileImports {
     /** Files that overlap other data enter the upper levels, so an import adds a few at a time. */
     private static final int FILES_AT_ONCE = 2;
 
-    /** An import waits at this backlog, so that it never makes the member throttle other writes. */
+    /** An import waits at this backlog, before the member throttles other writes. */
     private static final double BACKLOG_CYCLES_MAX = 1.25;
 
+    /** It keeps this mean rate whatever the backlog, because its leader would otherwise stop waiting for it. */
+    private static final double BYTES_PER_SECOND_MIN = 1.2 * Store.IMPORT_BYTES_PER_SECOND_MIN;
+
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    /** Compactions that make no progress for this long may have failed, which the next ingestion reports. */
-    private static final int POLLS_MAX = 3_000;
-
-    /** Clients may keep the backlog high, so a batch waits only until compactions have done more than it will cause. */
-    private static final long WAITED_BYTES_MAX = 2L << 30;
 
     /** The files of aborted downloads are never imported. */
     private static final int VERIFIED_MAX = 10_000;
@@ -141,6 +139,7 @@ final class FileImports {
                 .forEach(name -> byFamily.computeIfAbsent(familyOf(name), first -> new ArrayList<>())
                         .add(name));
         Path work = directory.imports().resolve(Long.toString(imports.incrementAndGet()));
+        long dueNanos = System.nanoTime();
         values.beginWriting();
         try {
             try {
@@ -150,12 +149,14 @@ final class FileImports {
                 Path source = consumes ? Files.move(received, work.resolve("received")) : received;
                 for (Map.Entry<Family, List<String>> family : byFamily.entrySet()) {
                     for (List<String> batch : Batches.of(family.getValue(), FILES_AT_ONCE)) {
-                        importBatch(
-                                family.getKey(),
-                                batch.stream().map(source::resolve).toList(),
-                                rewriting,
-                                work,
-                                consumes);
+                        List<Path> files = batch.stream().map(source::resolve).toList();
+                        long bytes = files.stream()
+                                .mapToLong(file -> file.toFile().length())
+                                .sum();
+                        dueNanos += (long) (1e9 * bytes / BYTES_PER_SECOND_MIN);
+                        List<String> own = prepare(family.getKey(), files, rewriting, work, consumes);
+                        awaitCompactions(dueNanos);
+                        ingest(family.getKey(), own);
                     }
                 }
             } finally {
@@ -177,7 +178,8 @@ final class FileImports {
         return received.toFile().getUsableSpace() > neededBytes;
     }
 
-    private void importBatch(Family family, List<Path> files, Rewriting rewriting, Path work, boolean consumes)
+    /** Returns the paths of the files in the form that this member stores. */
+    private List<String> prepare(Family family, List<Path> files, Rewriting rewriting, Path work, boolean consumes)
             throws IOException, RocksDBException {
         List<String> own = new ArrayList<>();
         for (Path file : files) {
@@ -192,7 +194,10 @@ final class FileImports {
                 Files.delete(file);
             }
         }
-        awaitCompactions();
+        return own;
+    }
+
+    private void ingest(Family family, List<String> own) throws RocksDBException {
         try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
             options.setMoveFiles(true);
             // The file may be shared with the original by a hard link: nothing may be written into it.
@@ -201,17 +206,9 @@ final class FileImports {
         }
     }
 
-    private void awaitCompactions() {
-        long before = compactions.transferredBytes();
-        long seen = before;
-        int idlePolls = 0;
-        while (idlePolls < POLLS_MAX
-                && seen - before < WAITED_BYTES_MAX
-                && compactions.backlog().cycles() > BACKLOG_CYCLES_MAX) {
+    private void awaitCompactions(long dueNanos) {
+        while (System.nanoTime() - dueNanos < 0 && compactions.backlog().cycles() > BACKLOG_CYCLES_MAX) {
             LockSupport.parkNanos(POLL_NANOS);
-            long now = compactions.transferredBytes();
-            idlePolls = now == seen ? idlePolls + 1 : 0;
-            seen = now;
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.RandomCases;
+import dev.tepui.storage.group.store.DamagedFiles;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
@@ -83,7 +84,7 @@ class DamagedLogTest {
             moments.add(new PointInTime(
                     group,
                     file,
-                    endOfRecords(file),
+                    DamagedFiles.endOfData(file),
                     new TreeMap<>(content),
                     Files.readAllBytes(log.resolve("SYNCED"))));
         }
@@ -93,16 +94,6 @@ class DamagedLogTest {
             return null;
         });
         store.close();
-    }
-
-    /** Padding follows the last record, which does not end with a zero here. */
-    private static long endOfRecords(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        int end = bytes.length;
-        while (bytes[end - 1] == 0) {
-            end--;
-        }
-        return end;
     }
 
     private static void flush(LogStore store, boolean wait) {
@@ -117,6 +108,7 @@ class DamagedLogTest {
     private void change(LogStore store, int group, int number) {
         byte[] value = new byte[1 + random.nextInt(random.nextInt(8) == 0 ? 60_000 : 2_000)];
         random.nextBytes(value);
+        // A zero would look like padding.
         value[value.length - 1] |= 1;
         if (random.nextInt(4) == 0) {
             store.write(

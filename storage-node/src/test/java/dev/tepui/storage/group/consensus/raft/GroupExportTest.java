@@ -2,6 +2,7 @@ package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -96,6 +98,23 @@ class GroupExportTest {
         assertThat(received.toByteArray()).isEqualTo(state.content);
         export.close();
         expectNothingLeft(export);
+    }
+
+    @Test
+    void shouldSendAFileWhileItIsWrittenButItsEndOnlyAfterwards() {
+        state.content = new byte[2 * PIECE_BYTES];
+        state.written = new CompletableFuture<>();
+        GroupExport export = export(Thread.ofVirtual()::start);
+
+        assertThat(((GetFileResponse) fetch(export, FIRST, 0)).getEof()).isFalse();
+        assertThatThrownBy(() -> export.readFile(ByteBufferCollector.allocate(), FIRST, PIECE_BYTES, PIECE_BYTES))
+                .isInstanceOf(RetryAgainException.class);
+        state.written.complete(null);
+        assertThat(((GetFileResponse) fetch(export, FIRST, PIECE_BYTES)).getEof())
+                .isTrue();
+
+        export.close();
+        await().until(() -> Files.notExists(directory.resolve("export")));
     }
 
     @Test
@@ -244,6 +263,7 @@ class GroupExportTest {
     private static final class Exporting implements StateMachine {
         private Throwable failure;
         private byte[] content = {};
+        private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
         private int snapshots;
         private int released;
 
@@ -267,7 +287,10 @@ class GroupExportTest {
             switch (failure) {
                 case null -> {
                     snapshots++;
-                    ExportedFile file = target -> Files.write(target, content);
+                    ExportedFile file = target -> {
+                        Files.write(target, content);
+                        written.join();
+                    };
                     return new StateExport(applied(), Map.of("first", file, "second", file), () -> released++);
                 }
                 case RuntimeException exception -> throw exception;

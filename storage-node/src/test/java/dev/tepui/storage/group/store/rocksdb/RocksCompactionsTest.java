@@ -8,6 +8,7 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,22 @@ class RocksCompactionsTest {
             WriteBatch batch = new WriteBatch();
             batch.put(Family.ITEMS, new byte[] {1, (byte) i}, value);
             store.write(batch);
+        }
+    }
+
+    @Test
+    void shouldNotStopWritesForAFlushThatIsRequestedDuringAnother() {
+        try (RocksStore store = RocksStore.open(directory, new StoreLimits(32L * MEBIBYTE, 16L * MEBIBYTE, 0))) {
+            Compactions compactions = store.compactions();
+            compactions.limit(1_000);
+            write(store, 10);
+
+            CompletableFuture<Void> flushed = CompletableFuture.runAsync(store::flush);
+            await().until(() -> compactions.backlog().flushUrgency() == 1);
+
+            assertThat(store.writeStalls().stopped()).isFalse();
+            compactions.limit(Compactions.UNLIMITED);
+            flushed.join();
         }
     }
 

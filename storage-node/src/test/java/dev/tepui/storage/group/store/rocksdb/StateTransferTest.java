@@ -1,8 +1,10 @@
 package dev.tepui.storage.group.store.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.WholeExport;
+import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
@@ -10,6 +12,7 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -65,6 +68,25 @@ class StateTransferTest {
             assertThat(store.indexBytes())
                     .as("ten bits of filter, and less of index, per item")
                     .isBetween(ITEMS * 10L / 8, ITEMS * 4L);
+        }
+    }
+
+    @Test
+    void shouldVerifyAFileAgainThatHasChangedSinceItsEarlyVerification() throws IOException {
+        Path export = Files.createDirectory(directory.resolve("export"));
+        try (RocksStore store = RocksStore.open(directory.resolve("store"), SMALL_FILES)) {
+            fill(store);
+            List<String> files;
+            try (Store.Snapshot view = store.snapshot()) {
+                files = WholeExport.write(store, view, List.of(ALL), export);
+            }
+            Path file = export.resolve(files.getFirst());
+            store.verifyEarly(file);
+
+            Files.write(file, new byte[] {1}, StandardOpenOption.APPEND);
+            store.verifyEarly(file);
+
+            assertThatThrownBy(() -> store.verifyFiles(export, files)).isInstanceOf(DamageException.class);
         }
     }
 

@@ -74,7 +74,7 @@ class StoreModelTest {
         RocksDB database =
                 handles.own(RocksDB.open(options, directory.resolve("store").toString()));
         for (long step = 1; items / step * 1_024 > pod.memtableBytes() / 1_000; step *= StoreLimits.LEVEL_RATIO) {
-            ingest(database, options, items, step, 1_024, pod.fileBytes());
+            ingest(database, options, items, step, 1_024);
         }
 
         readAll(database, items, 20_000);
@@ -110,7 +110,7 @@ class StoreModelTest {
         Options options = optionsOf(pod, family).setAllowFAllocate(false);
         RocksDB database =
                 handles.own(RocksDB.open(options, directory.resolve("store").toString()));
-        ingest(database, options, items, 1, itemBytes, family.targetFileSizeBase());
+        ingest(database, options, items, 1, itemBytes);
         long perFlush = pod.memtableBytes() / scale / (itemBytes + MEMTABLE_ENTRY_BYTES);
 
         update(database, items, itemBytes, perFlush);
@@ -159,9 +159,9 @@ class StoreModelTest {
     }
 
     /** Adds a level with every {@code step}-th item above the existing ones. */
-    private void ingest(RocksDB database, Options options, long items, long step, int itemBytes, long fileBytes)
+    private void ingest(RocksDB database, Options options, long items, long step, int itemBytes)
             throws RocksDBException {
-        long perFile = step * (fileBytes / (itemBytes + KEY_BYTES));
+        long perFile = step * (options.targetFileSizeBase() / (itemBytes + KEY_BYTES));
         List<String> names = new ArrayList<>();
         for (long first = 0; first < items; first += perFile) {
             names.add(directory.resolve("ingested-" + files++).toString());
