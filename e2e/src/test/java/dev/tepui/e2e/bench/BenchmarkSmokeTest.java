@@ -82,6 +82,7 @@ class BenchmarkSmokeTest {
     @Slow
     @Test
     void shouldCompareSlowDisksWithPostgresql() throws IOException {
+        assumeTrue(ControlGroups.areAvailable(), "control groups need root");
         Prerequisites.orSkip(PostgresCluster::binaries);
 
         assertThat(report(Size.DISKS_SMOKE))

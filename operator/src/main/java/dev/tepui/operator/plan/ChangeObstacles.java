@@ -131,7 +131,8 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
                 .sorted()
                 .map(name -> name + " is still terminating on the node "
                         + observed.pods().get(name).node()
-                        + ". If that node is powered off, delete the Node or run: kubectl delete pod --force --namespace "
+                        + ". If that node is powered off, delete the Node or run:"
+                        + " kubectl delete pod --force --namespace "
                         + observed.pool().getMetadata().getNamespace() + " " + name + ".")
                 .toList();
     }
