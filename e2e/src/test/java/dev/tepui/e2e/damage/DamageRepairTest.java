@@ -253,6 +253,10 @@ class DamageRepairTest {
                 .filter(file ->
                         file.toFile().length() >= 1 << 20 && file.toFile().length() < 1_200_000)
                 .toList();
-        return SupervisedPool.patiently("the items are compacted").until(compacted, files -> files.size() >= 6);
+        // The files of a compaction belong to the store only when it has ended.
+        SupervisedPool.patiently("the items are compacted")
+                .until(() -> compacted.call().size() >= 6
+                        && pool.metric(member, "tepui_store_pending_compaction_bytes") == 0);
+        return SupervisedPool.patiently("the files are listed").until(compacted, files -> files.size() >= 6);
     }
 }

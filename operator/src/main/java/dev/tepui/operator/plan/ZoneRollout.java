@@ -85,12 +85,17 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
         }
         if (isScaled() && hasTwoRevisions()) {
             // A released pod would wait for the new ones, and restart much later, whatever the state of its cell.
-            return outdated();
+            return unreleased();
         }
         if (!isObserved() || isRolledBack()) {
             return partition();
         }
-        return isRolling() ? Math.min(partition(), outdated()) : wantedReplicas;
+        return isRolling() ? Math.min(partition(), unreleased()) : wantedReplicas;
+    }
+
+    /** After scaling in, the status still counts the removed pods, which may be the only updated ones. */
+    private int unreleased() {
+        return statusReplicas() > replicas() ? Math.max(partition(), outdated()) : outdated();
     }
 
     /**

@@ -44,4 +44,9 @@ class RandomChangesTest {
     void shouldMoveNoReplicaWhileARestartIsReleased() {
         assertThatCode(new RandomUser(295_715_855)::run).doesNotThrowAnyException();
     }
+
+    @Test
+    void shouldReleaseNoPodWhenTheOnlyUpdatedOnesAreRemoved() {
+        assertThatCode(new RandomUser(838_147_657)::run).doesNotThrowAnyException();
+    }
 }

@@ -39,8 +39,8 @@ record RocksCompactions(
 
     /** A family with a damaged file is not compacted, so slower writes would not help it. */
     private double cyclesOf(ColumnFamilyHandle family) throws RocksDBException {
-        double level0 = Double.parseDouble(database.getProperty(family, "rocksdb.num-files-at-level0"))
-                / StoreLimits.LEVEL_0_FILES;
+        double level0 =
+                Double.parseDouble(database.getProperty(family, "rocksdb.num-files-at-level0")) / limits.level0Files();
         double pending = database.getLongProperty(family, "rocksdb.estimate-pending-compaction-bytes");
         double cycles = pending == 0
                 ? level0

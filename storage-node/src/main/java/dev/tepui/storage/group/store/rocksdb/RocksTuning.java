@@ -166,8 +166,8 @@ final class RocksTuning {
                 .setTargetFileSizeBase(limits.fileBytes())
                 .setMaxBytesForLevelBase(limits.baseLevelBytes())
                 .setMaxBytesForLevelMultiplier(StoreLimits.LEVEL_RATIO)
-                .setLevel0FileNumCompactionTrigger(StoreLimits.LEVEL_0_FILES)
-                .setLevel0SlowdownWritesTrigger(DELAY_CYCLES * StoreLimits.LEVEL_0_FILES)
+                .setLevel0FileNumCompactionTrigger(limits.level0Files())
+                .setLevel0SlowdownWritesTrigger(DELAY_CYCLES * limits.level0Files())
                 .setSoftPendingCompactionBytesLimit((long) (DELAY_CYCLES * limits.cycleBytes(FAMILY_MAX_BYTES)))
                 // The delay grows with the backlog, so writes need not stop.
                 .setLevel0StopWritesTrigger(Integer.MAX_VALUE)

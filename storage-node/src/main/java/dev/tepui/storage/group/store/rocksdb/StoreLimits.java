@@ -16,10 +16,11 @@ public record StoreLimits(
     private static final long FILE_MAX_BYTES = 64L << 20;
 
     private static final int FILES_PER_RESERVE = 16;
-    /**
-     * Level 0 is compacted at this many files. A Query reads each of them, and fewer rewrite the next level more often.
-     */
-    static final int LEVEL_0_FILES = 6;
+    /** A Query reads each file of level 0, and with fewer the next level is rewritten more often. */
+    private static final int LEVEL_0_FILES = 6;
+
+    /** RocksDB's default for the files of level 0, and for those of the first level. */
+    private static final int SMALL_LEVEL_FILES = 4;
 
     /** The ratio of two levels. At RocksDB's default of 10, updates write a sixth more and take 5% less space. */
     static final int LEVEL_RATIO = 7;
@@ -49,15 +50,27 @@ public record StoreLimits(
         return Math.clamp(writeBufferBytes / 2, RocksTuning.ARENA_BLOCK_BYTES, 2 * fileBytes());
     }
 
-    /** The size of the first level, which is that of a full level 0. */
+    /** Level 0 and the first level are compacted together, which must fit into three quarters of the reserve. */
+    private boolean hasRoomForLargeLevels() {
+        return reserveBytes == 0 || 2 * LEVEL_0_FILES * memtableBytes() <= reserveBytes / 4 * 3;
+    }
+
+    /** The number of files at which level 0 is compacted. */
+    int level0Files() {
+        return hasRoomForLargeLevels() ? LEVEL_0_FILES : SMALL_LEVEL_FILES;
+    }
+
+    /** The size of the first level. */
     long baseLevelBytes() {
-        return LEVEL_0_FILES * Math.max(memtableBytes(), FILE_MIN_BYTES);
+        return hasRoomForLargeLevels()
+                ? LEVEL_0_FILES * Math.max(memtableBytes(), FILE_MIN_BYTES)
+                : SMALL_LEVEL_FILES * fileBytes();
     }
 
     /** What RocksDB estimates for the compactions that a full level 0 causes in a family of this size. */
     double cycleBytes(long familyBytes) {
         double lowerLevels = Math.log(Math.max(1.0, (double) familyBytes / baseLevelBytes())) / Math.log(LEVEL_RATIO);
-        return baseLevelBytes() * (2 + (1 + LEVEL_RATIO) * lowerLevels);
+        return Math.max(baseLevelBytes(), level0Files() * memtableBytes()) * (2 + (1 + LEVEL_RATIO) * lowerLevels);
     }
 
     /** Checks the relation of the limits. */
