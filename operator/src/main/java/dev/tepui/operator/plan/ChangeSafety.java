@@ -78,7 +78,7 @@ record ChangeSafety(ObservedPool observed) {
     /** Whether pods have yet to get their StatefulSet's template. */
     boolean hasPendingRestarts() {
         return observed.statefulSets().values().stream()
-                .anyMatch(zone -> new ZoneRollout(zone, Optional.of(zone), Set.of()).waits());
+                .anyMatch(zone -> ZoneRollout.asFound(zone).waits());
     }
 
     /**

@@ -391,6 +391,9 @@ public final class RocksStore implements Store {
 
     @Override
     public void dropFiles(List<Range> ranges) {
+        if (ranges.isEmpty()) {
+            return;
+        }
         long sequence = latestSequence();
         flush();
         if (!hasSnapshotBefore(sequence)) {

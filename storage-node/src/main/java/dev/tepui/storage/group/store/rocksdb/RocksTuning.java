@@ -206,8 +206,8 @@ final class RocksTuning {
         // Java has no setter for it.
         byName.setProperty(
                 "block_based_table_factory",
-                "{no_block_cache=true;filter_policy=bloomfilter:10;max_auto_readahead_size=" + VERIFYING_READ_BYTES
-                        + "}");
+                "{no_block_cache=true;filter_policy=bloomfilter:" + BLOOM_BITS_PER_KEY + ";max_auto_readahead_size="
+ + VERIFYING_READ_BYTES + "}");
         return handles.own(new Options(
                 handles.own(new DBOptions()),
                 handles.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(byName))));
