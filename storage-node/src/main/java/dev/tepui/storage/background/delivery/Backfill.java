@@ -33,9 +33,12 @@ record Backfill(
     /** An item is read, recorded, read again and delivered. */
     private static final int COST_FACTOR = 3;
 
+    /** Clients' writes wait behind each of those stages, so a backfill takes smaller steps than other work. */
+    private static final int STEPS_BESIDE_CLIENTS = 4;
+
     /** Records the next items after a position. Completes with false if the table can no longer be read. */
     CompletionStage<Boolean> recordAfter(Bytes after) {
-        int bytesMax = budget.stepBytes();
+        int bytesMax = budget.stepBytes() / (budget.isLimited() ? STEPS_BESIDE_CLIENTS : 1);
         int itemsMax = Math.min(ITEMS_MAX, bytesMax / ITEM_BYTES);
         Read read = consumer.wantsDeletions()
                 ? new Read.GetPlaces(table.number(), after, itemsMax)

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * The share of a member that all background work together may use, in CPUs. It is unlimited while the member has no
  * client requests. Otherwise it halves while they are delayed, grows while they are not, and has a floor. Work pays for
  * each small step, see {@link Costs}, and waits until the budget has covered it. The same cost counts against the
- * {@link DiskBudget}, and against the {@link WriteThrottle} if the work writes items. Thread-safe.
+ * {@link StoreBudget}. Thread-safe.
  */
 public final class BackgroundBudget {
     static final double FLOOR_CPUS = 0.1;
@@ -28,12 +28,6 @@ public final class BackgroundBudget {
     /** The estimated cost of a request omits most of its fixed costs, which are high at a low rate. */
     private static final int CLIENT_COST_FACTOR = 3;
 
-    /** Short work, such as a step on a small table, does not wait. */
-    private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-    /** Bounds the effect of a step that was larger than intended. */
-    private static final long DEBT_MAX_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private static final long PACED_STEP_MICROS = 1_000;
     private static final int SMALL_STEP_BYTES = 32 << 10;
     private static final int LARGE_STEP_BYTES = 1 << 20;
@@ -47,9 +41,6 @@ public final class BackgroundBudget {
     /** The same for its share of the disk, where it delays clients more. */
     private static final double SNAPSHOT_DISK_SHARE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    /** The backlog rises and falls with each flush and compaction, and the throttle follows its mean. */
-    private static final double BACKLOG_MEAN_SECONDS = 10;
-
     /**
      * The totals of one kind of work, for metrics.
      *
@@ -58,35 +49,14 @@ public final class BackgroundBudget {
      */
     public record Totals(long micros, long waitedMillis) {}
 
-    /** The debt of steps that wait for each other. */
-    private static final class Account {
-        private long paidUntilNanos;
-
-        Account(long nowNanos) {
-            paidUntilNanos = nowNanos;
-        }
-
-        /** Returns the new debt in nanoseconds, which is negative while a burst is left. */
-        long charge(long nowNanos, long priceNanos) {
-            long debt = Math.min(Math.max(paidUntilNanos - nowNanos, -BURST_NANOS) + priceNanos, DEBT_MAX_NANOS);
-            paidUntilNanos = nowNanos + debt;
-            return debt;
-        }
-    }
-
     private final Timing timing;
     private final int memberCpus;
     private final AtomicLong clientMicros = new AtomicLong();
     private final Map<Work, Totals> totals = new EnumMap<>(Work.class);
-    private final Account shared;
-    private final Account ofDisk;
-    private final Account ofWrites;
-    private final Map<Work, Account> urgent = new EnumMap<>(Work.class);
+    private final Debt shared;
+    private final StoreBudget store;
+    private final Map<Work, Debt> urgent = new EnumMap<>(Work.class);
     private volatile long requestNanos;
-    private volatile double backlogCycles;
-    private DiskBudget disk = new DiskBudget();
-    private long storeRecordedNanos;
-    private long syncsJudgedNanos;
     private double cpus;
     private double spareCpus;
     private boolean wasUsed;
@@ -97,15 +67,12 @@ public final class BackgroundBudget {
         this.memberCpus = memberCpus;
         cpus = CEILING_SHARE * memberCpus;
         long now = timing.nowNanos();
-        shared = new Account(now);
-        ofDisk = new Account(now);
-        ofWrites = new Account(now);
-        storeRecordedNanos = now;
+        shared = new Debt(now);
+        store = new StoreBudget(now, memberCpus);
         requestNanos = now - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
-        syncsJudgedNanos = requestNanos;
         for (Work work : Work.values()) {
             totals.put(work, new Totals(0, 0));
-            urgent.put(work, new Account(now));
+            urgent.put(work, new Debt(now));
         }
     }
 
@@ -152,15 +119,7 @@ public final class BackgroundBudget {
             debt = (shares >= URGENT ? urgent.get(work) : shared).charge(now, (long) (nanos / cpus / shares));
             wasUsed |= micros > 0;
         }
-        if (work.isDiskJob()) {
-            double bytes = micros * Pacer.BYTES_PER_MICRO / diskShares;
-            disk.recordJob((long) bytes);
-            debt = Math.max(debt, ofDisk.charge(now, (long) (bytes / disk.forJobs() * 1e9)));
-        }
-        if (work.addsItems()) {
-            debt = Math.max(
-                    debt, ofWrites.charge(now, (long) (nanos / WriteThrottle.jobCpus(backlogCycles, memberCpus))));
-        }
+        debt = Math.max(debt, store.charge(now, work, micros, diskShares));
         long waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
         Totals before = totals.get(work);
         totals.put(work, new Totals(before.micros() + micros, before.waitedMillis() + waitMillis));
@@ -175,33 +134,22 @@ public final class BackgroundBudget {
      * @param cycles the store's backlog of compactions
      */
     public synchronized void recordStore(long compactedBytes, SyncDelays.Verdict syncs, double cycles) {
-        long now = timing.nowNanos();
-        double seconds = Math.max(1e-3, (now - storeRecordedNanos) / 1e9);
-        storeRecordedNanos = now;
-        // A follower without requests of its own still delays those of its leaders, as long as it syncs often.
-        if (isLimited() || now - syncsJudgedNanos < TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS)) {
-            disk.advance(seconds, compactedBytes, syncs == SyncDelays.Verdict.CONGESTED);
-        } else {
-            disk = new DiskBudget();
-        }
-        syncsJudgedNanos = syncs == SyncDelays.Verdict.UNKNOWN ? syncsJudgedNanos : now;
-        backlogCycles = cycles + (backlogCycles - cycles) * Math.exp(-seconds / BACKLOG_MEAN_SECONDS);
+        store.record(timing.nowNanos(), isLimited(), compactedBytes, syncs, cycles);
     }
 
     /** Whether a limit is in force that only {@link #recordStore} ends. */
     public synchronized boolean dependsOnStore() {
-        return Double.isFinite(disk.bytesPerSecond())
-                || Double.isFinite(WriteThrottle.jobCpus(backlogCycles, memberCpus));
+        return store.hasLimit();
     }
 
     /** Returns the part of the disk budget for flushes and compactions, which is infinite without congestion. */
     public synchronized double compactionBytesPerSecond() {
-        return disk.forCompactions();
+        return store.compactionBytesPerSecond();
     }
 
     /** Returns the cost per second, in CPUs, of the clients' writes that compactions can follow. */
     double clientWriteCpus() {
-        return WriteThrottle.clientCpus(backlogCycles, memberCpus);
+        return store.clientWriteCpus();
     }
 
     /** Returns a pacer for one task that has its own thread. */

@@ -12,8 +12,12 @@ import dev.tepui.storage.model.item.Bytes;
  * @param cost the estimated cost, see {@link Costs}
  * @param bytes the size of the request
  * @param provisioned whether the table is within its provisioned capacity
+ * @param readsDisk whether a write must first read its old items from the disk
  */
-public record Demand(Kind kind, int table, int key, long cost, int bytes, boolean provisioned) {
+public record Demand(Kind kind, int table, int key, long cost, int bytes, boolean provisioned, boolean readsDisk) {
+    public Demand(Kind kind, int table, int key, long cost, int bytes, boolean provisioned) {
+        this(kind, table, key, cost, bytes, provisioned, false);
+    }
     /** The kinds of request. */
     public enum Kind {
         /** Writes items. */
@@ -69,11 +73,15 @@ public record Demand(Kind kind, int table, int key, long cost, int bytes, boolea
 
     /** Returns a copy for a write that must first read this many items from the disk. */
     public Demand withDiskReads(int items) {
-        return items == 0 ? this : new Demand(kind, table, key, cost + items * Costs.DISK_READ, bytes, provisioned);
+        return items == 0
+                ? this
+                : new Demand(kind, table, key, cost + items * Costs.DISK_READ, bytes, provisioned, true);
     }
 
     /** Returns a copy with the given priority. */
     public Demand withProvisioned(boolean isProvisioned) {
-        return isProvisioned == provisioned ? this : new Demand(kind, table, key, cost, bytes, isProvisioned);
+        return isProvisioned == provisioned
+                ? this
+                : new Demand(kind, table, key, cost, bytes, isProvisioned, readsDisk);
     }
 }

@@ -39,6 +39,11 @@ final class Pace {
     /** The cost that was admitted in the current interval. */
     private double admitted;
 
+    private double admittedFromDisk;
+
+    /** Most of the cost of such writes is in their reads, so a large batch saves little and delays light tables. */
+    private boolean isDiskBound;
+
     Pace(Gate gate) {
         this.gate = gate;
     }
@@ -51,6 +56,7 @@ final class Pace {
     void add(Ticket ticket) {
         double cost = ticket.demand.provisioned() ? (double) ticket.cost / FairQueue.PROVISIONED_WEIGHT : ticket.cost;
         admitted += cost;
+        admittedFromDisk += ticket.demand.readsDisk() ? cost : 0;
         if (isOpen) {
             credit -= cost;
             isOpen = credit > 0;
@@ -79,7 +85,8 @@ final class Pace {
     }
 
     private long burst() {
-        return (long) Math.min(gate.burst(), ROUNDS_PER_BURST_MAX * grant());
+        long most = isDiskBound ? Math.min(gate.floor(), gate.burst()) : gate.burst();
+        return (long) Math.min(most, ROUNDS_PER_BURST_MAX * grant());
     }
 
     /** Ends some intervals and adapts the pace. {@code hadSmallestWindow} refers to the same gate and interval. */
@@ -91,7 +98,9 @@ final class Pace {
             case READERS -> false;
         };
         double used = admitted / Admission.ROUNDS_PER_INTERVAL;
+        isDiskBound = admitted == 0 ? isDiskBound : 2 * admittedFromDisk > admitted;
         admitted = 0;
+        admittedFromDisk = 0;
         hasClosedInInterval = !isOpen;
         peak = Math.max(used, Double.isFinite(roundCost) ? peak : peak * Math.pow(PEAK_DECAY, elapsed));
         if (applies && areCpusBusy && delays.areManyLightLate() && used > 0) {

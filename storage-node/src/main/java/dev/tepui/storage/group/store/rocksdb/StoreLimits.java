@@ -3,10 +3,11 @@ package dev.tepui.storage.group.store.rocksdb;
 /**
  * The memory and disk limits of the store.
  *
- * <p>{@code cacheBytes} is the size of one LRU cache for data, index and filter blocks. {@code writeBufferBytes} limits
- * the unflushed writes of all families together. It is charged to the cache, so {@code cacheBytes} bounds both. Once
- * the files reach {@code diskBytesMax}, flushes fail as if the disk were full; 0 means no limit. {@code reserveBytes}
- * is the free space that compactions can rely on; 0 means plenty. Up to {@code compactions} run at a time.
+ * <p>{@code cacheBytes} is the size of one LRU cache for data, index and filter blocks. A flush begins when the
+ * unflushed writes of all families reach {@code writeBufferBytes}. They are charged to the cache, so {@code cacheBytes}
+ * bounds both. Once the files reach {@code diskBytesMax}, flushes fail as if the disk were full; 0 means no limit.
+ * {@code reserveBytes} is the free space that compactions can rely on; 0 means plenty. Up to {@code compactions} run at
+ * a time.
  */
 public record StoreLimits(
         long cacheBytes, long writeBufferBytes, long diskBytesMax, long reserveBytes, int compactions) {
