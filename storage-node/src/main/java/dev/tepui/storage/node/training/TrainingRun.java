@@ -142,6 +142,8 @@ public final class TrainingRun {
         // Transactions across groups have their own code.
         environment.put("TEPUI_GROUPS", "3");
         environment.put("TEPUI_WARM_UP_SECONDS", "1");
+        // The disk of a build machine may have less free space than a tenth.
+        environment.put("TEPUI_DISK_RESERVE_BYTES", Long.toString(1L << 30));
         environment.put("TEPUI_ENCRYPTION_DIR", directory.resolve("keys").toString());
         // One member has neither authentication nor TLS, so that the profiles cover both modes.
         if (!zone.equals(ZONES.getLast())) {
