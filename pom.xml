@@ -56,6 +56,11 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <azure.blob.version>12.35.0</azure.blob.version>
+    <azure.common.version>12.34.0</azure.common.version>
+    <azure.core.version>1.58.1</azure.core.version>
+    <azure.http.version>1.1.4</azure.http.version>
+    <azure.identity.version>1.18.4</azure.identity.version>
     <bouncycastle.version>1.83</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <checkstyle.version>14.4.0</checkstyle.version>
@@ -68,6 +73,10 @@
     <errorprone.version>2.53.0</errorprone.version>
     <event.ruler.version>2.1.0</event.ruler.version>
     <fabric8.version>7.6.1</fabric8.version>
+    <google.api.client.version>2.9.2</google.api.client.version>
+    <google.auth.version>1.58.0</google.auth.version>
+    <google.http.version>2.2.0</google.http.version>
+    <google.storage.version>v1-rev20261107-2.9.2</google.storage.version>
     <guava.version>33.5.0-jre</guava.version>
     <cron.utils.version>9.2.1</cron.utils.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

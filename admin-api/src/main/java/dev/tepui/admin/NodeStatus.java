@@ -127,6 +127,8 @@ public record NodeStatus(
      * @param writeUnitsCeiling the corresponding limit for write units
      * @param diskShare the utilization of its data volume, 0 to 1
      * @param refused the number of requests that it rejected because of overload
+     * @param idleProcessors the idle CPUs of its machine; null if unknown, and from earlier releases
+     * @param storeBytes the size of its store's files; null from earlier releases
      */
     public record Load(
             double processors,
@@ -136,7 +138,9 @@ public record NodeStatus(
             Double readUnitsCeiling,
             Double writeUnitsCeiling,
             double diskShare,
-            long refused) {}
+            long refused,
+            Double idleProcessors,
+            Long storeBytes) {}
 
     /** The provisioned units of all tables and global secondary indexes, excluding on-demand ones. */
     public record Provisioned(long readUnits, long writeUnits) {}

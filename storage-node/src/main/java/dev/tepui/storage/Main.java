@@ -29,6 +29,7 @@ public final class Main {
         System.getProperties().putIfAbsent("http.maxConnections", "64");
         try {
             Configuration configuration = Configuration.from(System.getenv());
+            configuration.egress().install();
             LOG.info(
                     "starting member={} pool={} version={}",
                     configuration.node(),

@@ -7,6 +7,8 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
+import dev.tepui.storage.node.egress.Egress;
+import dev.tepui.storage.node.egress.ProxyRule;
 import dev.tepui.storage.pool.protection.Disk;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A node's configuration, read only from the {@code TEPUI_…} environment variables listed below.
@@ -57,6 +60,7 @@ import java.util.function.UnaryOperator;
  * @param stopDelayMillis TEPUI_STOP_DELAY_SECONDS: how long a stopping node still accepts new connections, default 5,
  *     or 0 on a loopback address
  * @param objectStore TEPUI_OBJECT_STORE and the variables with that prefix
+ * @param egress TEPUI_PROXY, TEPUI_NO_PROXY and TEPUI_CA_FILE
  * @param archiveMillis TEPUI_ARCHIVE_SECONDS: the interval at which changes are copied to the object store, default 60
  * @param archiveBacklogBytes TEPUI_ARCHIVE_BACKLOG_BYTES: the maximum space on the data volume for changes that are not
  *     yet archived, default 0, which means a tenth of the volume
@@ -94,6 +98,7 @@ public record Configuration(
         long warmUpMillis,
         long stopDelayMillis,
         ObjectStoreSettings objectStore,
+        Egress egress,
         long archiveMillis,
         long archiveBacklogBytes,
         long verificationMillis,
@@ -200,6 +205,7 @@ public record Configuration(
                 1_000 * read.number("TEPUI_WARM_UP_SECONDS", isLoopback(address) ? 0 : 2, 0, 30),
                 1_000 * read.number("TEPUI_STOP_DELAY_SECONDS", isLoopback(address) ? 0 : STOP_DELAY_SECONDS, 0, 30),
                 ObjectStoreSettings.from(read, region),
+                new Egress(proxy(read), read.path("TEPUI_CA_FILE")),
                 1_000 * read.number("TEPUI_ARCHIVE_SECONDS", 60, 1, 3_600),
                 read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50),
                 3_600_000 * read.number("TEPUI_VERIFICATION_INTERVAL_HOURS", 168, 1, 8_760),
@@ -233,6 +239,20 @@ public record Configuration(
     }
 
     /** The default lets the operator deliver the file in a Secret that the pods of every release already mount. */
+    private static ProxyRule proxy(Reader read) {
+        URI url = read.url("TEPUI_PROXY", "http");
+        List<String> exempt = Stream.of(read.text("TEPUI_NO_PROXY", "").split(","))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .toList();
+        try {
+            return url == null ? null : new ProxyRule(url, exempt);
+        } catch (IllegalArgumentException malformed) {
+            read.problem("TEPUI_PROXY or TEPUI_NO_PROXY is malformed: " + malformed.getMessage());
+            return null;
+        }
+    }
+
     private static Path credentialsFile(Reader read) {
         Path file = read.path("TEPUI_CREDENTIALS_FILE");
         Path access = read.path("TEPUI_ACCESS_FILE");
@@ -336,7 +356,7 @@ public record Configuration(
                 boolean hasPlace = switch (String.valueOf(url.getScheme())) {
                     case "file" -> url.getPath() != null;
                     // A bucket name such as acme.backups.2026 is not a valid host name.
-                    case "s3" -> url.getAuthority() != null;
+                    case "s3", "gs", "azure" -> url.getAuthority() != null;
                     default -> url.getHost() != null;
                 };
                 if (hasPlace && List.of(schemes).contains(url.getScheme())) {

@@ -3,6 +3,7 @@ package dev.tepui.storage.node;
 import com.sun.management.OperatingSystemMXBean;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.load.CpuUsage;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -18,6 +19,8 @@ final class CpuLimit {
     private static final Logger LOG = LoggerFactory.getLogger(CpuLimit.class);
     private static final Path CGROUP = Path.of("/sys/fs/cgroup");
 
+    private static final long NANOS_PER_TICK = 10_000_000;
+
     private CpuLimit() {}
 
     /** Returns the CPU usage tracker of this process. */
@@ -26,7 +29,20 @@ final class CpuLimit {
         return new CpuUsage(
                 () -> of(CGROUP, Runtime.getRuntime().availableProcessors()),
                 system::getProcessCpuTime,
-                system::getCpuLoad);
+                system::getCpuLoad,
+                () -> idleNanos(Path.of("/proc/stat")));
+    }
+
+    /** In a container, the JDK reports only the container's own usage. */
+    static long idleNanos(Path statistics) {
+        try (BufferedReader lines = Files.newBufferedReader(statistics)) {
+            String[] ticks = String.valueOf(lines.readLine()).split(" +");
+            // The idle time, and the idle time while a task waits for a disk.
+            return (Long.parseLong(ticks[4]) + Long.parseLong(ticks[5])) * NANOS_PER_TICK;
+        } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException unreadable) {
+            LOG.debug("cannot read the idle time reason={}", FailureText.of(unreadable));
+            return -1;
+        }
     }
 
     /**

@@ -349,7 +349,8 @@ public final class Node implements AutoCloseable {
                 counters.tables()::allReadUnits,
                 counters.tables()::allWriteUnits,
                 () -> pool.router().rejected() + ports.rejected(),
-                pool.resourcePressure()::disk);
+                pool.resourcePressure()::disk,
+                engines.store()::diskBytes);
     }
 
     private ObjectStoreProbe.State objectStore() {

@@ -1,11 +1,16 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.archive.objectstore.azure.AzureAccount;
 import dev.tepui.storage.archive.objectstore.confined.ConfinedStores;
 import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.storage.archive.objectstore.gcs.GcsAccount;
+import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
+import dev.tepui.storage.archive.objectstore.remote.StoreAccount;
+import dev.tepui.storage.archive.objectstore.remote.Timeouts;
+import dev.tepui.storage.archive.objectstore.s3.S3Account;
 import dev.tepui.storage.archive.objectstore.s3.S3Settings;
-import dev.tepui.storage.archive.objectstore.s3.S3Stores;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,22 +19,51 @@ import java.util.stream.Stream;
 
 /**
  * The object store settings, from TEPUI_OBJECT_STORE and the variables with that prefix. The value is
- * {@code s3://bucket/prefix}, {@code file:///directory?prefix=backups} (a directory whose subdirectories are buckets),
- * or empty for no object store.
+ * {@code s3://bucket/prefix}, {@code azure://container/prefix}, {@code gs://bucket/prefix},
+ * {@code file:///directory?prefix=backups} (a directory whose subdirectories are buckets), or empty for no object
+ * store.
  *
  * @param directory the root directory; null unless the store is a directory
  * @param directoryPrefix the location of backups within the directory
- * @param s3 the S3 settings; null unless the store is S3
+ * @param remote null unless the store is reached over HTTP
  * @param allowed TEPUI_OBJECT_STORE_ALLOWED_LOCATIONS: the comma-separated locations that imports and exports may read
  *     and write; defaults to all
  */
-public record ObjectStoreSettings(Path directory, String directoryPrefix, S3Settings s3, List<StoreLocation> allowed) {
+public record ObjectStoreSettings(Path directory, String directoryPrefix, Remote remote, List<StoreLocation> allowed) {
     private static final String NAME = "TEPUI_OBJECT_STORE";
-
     private static final Pattern DIRECTORY_PREFIX = Pattern.compile("prefix=[\\w-][\\w.-]*(/[\\w-][\\w.-]*)*/?");
 
+    /** The location of backups in a store. The prefix is empty, or ends with a slash. */
+    record Remote(String bucket, String prefix, Vendor vendor) {}
+
+    /** Only {@link #connect} loads the classes of a vendor's library. */
+    sealed interface Vendor {
+        StoreAccount connect();
+    }
+
+    record S3(S3Settings settings) implements Vendor {
+        @Override
+        public StoreAccount connect() {
+            return new S3Account(settings, Timeouts.NORMAL);
+        }
+    }
+
+    record Azure(String account, URI endpoint, Path credentials) implements Vendor {
+        @Override
+        public StoreAccount connect() {
+            return new AzureAccount(account, endpoint, credentials, Timeouts.NORMAL);
+        }
+    }
+
+    record Google(URI endpoint, Path credentials) implements Vendor {
+        @Override
+        public StoreAccount connect() {
+            return new GcsAccount(endpoint, credentials, Timeouts.NORMAL);
+        }
+    }
+
     static ObjectStoreSettings from(Configuration.Reader read, String region) {
-        URI place = read.url(NAME, "s3", "file");
+        URI place = read.url(NAME, "s3", "azure", "gs", "file");
         List<StoreLocation> allowed = Stream.of(
                         read.text(NAME + "_ALLOWED_LOCATIONS", "*").split(","))
                 .map(location -> StoreLocation.parse(location.strip()))
@@ -45,21 +79,28 @@ public record ObjectStoreSettings(Path directory, String directoryPrefix, S3Sett
             return new ObjectStoreSettings(
                     Path.of(place.getPath()), withoutEnd(query.substring(query.indexOf('=') + 1)), null, allowed);
         }
-        URI endpoint = read.url(NAME + "_ENDPOINT", "http", "https");
         String prefix = withoutEnd(place.getPath()).replaceFirst("^/", "");
-        return new ObjectStoreSettings(
-                null,
-                null,
-                new S3Settings(
-                        place.getAuthority(),
-                        prefix.isEmpty() ? "" : prefix + "/",
+        Remote remote = new Remote(
+                place.getAuthority(), prefix.isEmpty() ? "" : prefix + "/", vendor(read, place.getScheme(), region));
+        return new ObjectStoreSettings(null, null, remote, allowed);
+    }
+
+    private static Vendor vendor(Configuration.Reader read, String scheme, String region) {
+        URI endpoint = read.url(NAME + "_ENDPOINT", "http", "https");
+        Path credentials = read.path(NAME + "_CREDENTIALS_DIRECTORY");
+        String account = read.like(NAME + "_ACCOUNT", scheme.equals("azure") ? "" : null, "[a-z0-9]{3,24}");
+        return switch (scheme) {
+            case "azure" -> new Azure(account, endpoint, credentials);
+            case "gs" -> new Google(endpoint, credentials);
+            default ->
+                new S3(new S3Settings(
                         endpoint,
                         read.text(NAME + "_REGION", region),
                         read.choice(NAME + "_PATH_STYLE", String.valueOf(endpoint != null), "true", "false")
                                 .equals("true"),
                         read.path(NAME + "_CA_FILE"),
-                        read.path(NAME + "_CREDENTIALS_DIRECTORY")),
-                allowed);
+                        credentials));
+        };
     }
 
     private static String withoutEnd(String path) {
@@ -72,8 +113,11 @@ public record ObjectStoreSettings(Path directory, String directoryPrefix, S3Sett
             return new ConfinedStores(
                     new DirectoryStores(directory, directoryPrefix), StoreLocation.parse(directoryPrefix), allowed);
         }
-        return s3 == null
+        return remote == null
                 ? ObjectStores.none()
-                : new ConfinedStores(new S3Stores(s3), new StoreLocation(s3.bucket(), s3.prefix()), allowed);
+                : new ConfinedStores(
+                        new RemoteStores(remote.vendor().connect(), remote.bucket(), remote.prefix()),
+                        new StoreLocation(remote.bucket(), remote.prefix()),
+                        allowed);
     }
 }

@@ -87,8 +87,8 @@ class ConfigurationTest {
             TEPUI_PROVISIONING_URL | ftp://x       | must be an http or https URL
             TEPUI_PLAIN_PORT    | Closed           | requires TEPUI_TLS_DIR
             TEPUI_PROVISIONING_URL | http://a b    | is not a valid URL
-            TEPUI_OBJECT_STORE  | /objects         | must be an s3 or file URL
-            TEPUI_OBJECT_STORE  | s3:///prefix     | must be an s3 or file URL
+            TEPUI_OBJECT_STORE  | /objects         | must be an s3 or azure or gs or file URL
+            TEPUI_OBJECT_STORE  | s3:///prefix     | must be an s3 or azure or gs or file URL
             TEPUI_OBJECT_STORE  | file:///a?prefix=../b | supports only the query ?prefix=
             """)
     void shouldReportInvalidValues(String name, String value, String message) {
@@ -126,12 +126,27 @@ class ConfigurationTest {
 
     @Test
     void shouldAcceptABucketNameThatIsNotAHostName() {
-        S3Settings s3 = Configuration.from(Map.of("TEPUI_OBJECT_STORE", "s3://acme.backups.2026/shop/default/"))
-                .objectStore()
-                .s3();
+        ObjectStoreSettings.Remote store =
+                remoteOf(Map.of("TEPUI_OBJECT_STORE", "s3://acme.backups.2026/shop/default/"));
 
-        assertThat(s3.bucket()).isEqualTo("acme.backups.2026");
-        assertThat(s3.prefix()).isEqualTo("shop/default/");
+        assertThat(store.bucket()).isEqualTo("acme.backups.2026");
+        assertThat(store.prefix()).isEqualTo("shop/default/");
+    }
+
+    private static ObjectStoreSettings.Remote remoteOf(Map<String, String> environment) {
+        return Configuration.from(environment).objectStore().remote();
+    }
+
+    @Test
+    void shouldReadTheStoresOfAzureAndGoogle() {
+        assertThat(remoteOf(Map.of("TEPUI_OBJECT_STORE", "azure://backups", "TEPUI_OBJECT_STORE_ACCOUNT", "acme"))
+                        .vendor())
+                .isEqualTo(new ObjectStoreSettings.Azure("acme", null, null));
+        assertThat(remoteOf(Map.of("TEPUI_OBJECT_STORE", "gs://acme_backups/shop")))
+                .isEqualTo(new ObjectStoreSettings.Remote(
+                        "acme_backups", "shop/", new ObjectStoreSettings.Google(null, null)));
+        assertThatThrownBy(() -> remoteOf(Map.of("TEPUI_OBJECT_STORE", "azure://backups")))
+                .hasMessageContaining("TEPUI_OBJECT_STORE_ACCOUNT");
     }
 
     @Test
@@ -144,26 +159,20 @@ class ConfigurationTest {
         assertThat(Configuration.from(Map.of("TEPUI_OBJECT_STORE", "file:///objects/?prefix=b/ns/pool/"))
                         .objectStore())
                 .isEqualTo(new ObjectStoreSettings(Path.of("/objects"), "b/ns/pool", null, ANYWHERE));
-        assertThat(Configuration.from(Map.of("TEPUI_OBJECT_STORE", "s3://bucket", "TEPUI_REGION", "eu-west-1"))
-                        .objectStore()
-                        .s3())
-                .isEqualTo(new S3Settings("bucket", "", null, "eu-west-1", false, null, null));
-        assertThat(Configuration.from(Map.of(
+        assertThat(remoteOf(Map.of("TEPUI_OBJECT_STORE", "s3://bucket", "TEPUI_REGION", "eu-west-1")))
+                .isEqualTo(new ObjectStoreSettings.Remote(
+                        "bucket",
+                        "",
+                        new ObjectStoreSettings.S3(new S3Settings(null, "eu-west-1", false, null, null))));
+        assertThat(remoteOf(Map.of(
                                 "TEPUI_OBJECT_STORE", "s3://bucket/ns/pool/",
                                 "TEPUI_OBJECT_STORE_ENDPOINT", "https://minio:9000",
                                 "TEPUI_OBJECT_STORE_REGION", "here",
                                 "TEPUI_OBJECT_STORE_CA_FILE", "/ca.crt",
                                 "TEPUI_OBJECT_STORE_CREDENTIALS_DIRECTORY", "/credentials"))
-                        .objectStore()
-                        .s3())
-                .isEqualTo(new S3Settings(
-                        "bucket",
-                        "ns/pool/",
-                        URI.create("https://minio:9000"),
-                        "here",
-                        true,
-                        Path.of("/ca.crt"),
-                        Path.of("/credentials")));
+                        .vendor())
+                .isEqualTo(new ObjectStoreSettings.S3(new S3Settings(
+                        URI.create("https://minio:9000"), "here", true, Path.of("/ca.crt"), Path.of("/credentials"))));
     }
 
     /** Port forwarding and probes use a pod's other addresses, while nodes on one machine must not collide. */

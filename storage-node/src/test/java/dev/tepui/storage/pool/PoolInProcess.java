@@ -138,7 +138,7 @@ final class PoolInProcess implements AutoCloseable {
                     time,
                     new LocalVectors.Storage(new VectorMemory(1 << 20), new HnswFiles(directory.hnsw(), null)),
                     new ResourcePressure.Volume(() -> 1L << 40, () -> 1L << 39, 0),
-                    new CpuUsage(() -> 1, () -> 0, () -> -1),
+                    new CpuUsage(() -> 1, () -> 0, () -> -1, () -> -1),
                     "local",
                     () -> pool != null && pool.readiness().ready()));
             splitting = new SplitCoordinator(new SplitCoordinator.Parts(

@@ -31,8 +31,8 @@ public interface ObjectStore {
     InputStream get(String name);
 
     /**
-     * Passes the objects whose names start with {@code prefix} to {@code visitor}, in byte order of their names, until
-     * it returns false.
+     * Passes the objects whose names start with {@code prefix} to {@code visitor}, until it returns false. The order is
+     * stable. It is the byte order for ASCII names, except that some stores sort a slash before all other characters.
      */
     void list(String prefix, Predicate<Entry> visitor);
 

@@ -11,6 +11,10 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.ProxyOptions;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -48,6 +52,7 @@ public final class HttpPoster implements Poster, AutoCloseable {
                 .putHeader("Content-Type", post.contentType())
                 .putHeader("User-Agent", "tepui");
         post.credentials().headers().forEach(options::putHeader);
+        options.setProxyOptions(proxyFor(options));
         if (post.credentials().authorities() != null) {
             // Connections are pooled by these options, so none is shared with a sink that trusts other CAs.
             options.setSslOptions(new ClientSSLOptions()
@@ -65,6 +70,16 @@ public final class HttpPoster implements Poster, AutoCloseable {
                         new Bytes(response.body()
                                 .getBytes(0, Math.min(keptMax, response.body().length())))))
                 .toCompletionStage();
+    }
+
+    /** Vert.x does not use the default of the process. Returns null for a direct connection. */
+    private static ProxyOptions proxyFor(RequestOptions request) {
+        String scheme = Boolean.TRUE.equals(request.isSsl()) ? "https" : "http";
+        // No other part of the URL matters, and Vert.x accepts more in them than the JDK.
+        URI origin = URI.create(scheme + "://" + request.getHost());
+        return ProxySelector.getDefault().select(origin).getFirst().address() instanceof InetSocketAddress proxy
+                ? new ProxyOptions().setHost(proxy.getHostString()).setPort(proxy.getPort())
+                : null;
     }
 
     @Override

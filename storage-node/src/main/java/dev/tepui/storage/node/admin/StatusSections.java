@@ -128,7 +128,9 @@ public final class StatusSections {
                 rounded(load.readUnitsCeiling()),
                 rounded(load.writeUnitsCeiling()),
                 rounded(load.diskShare()),
-                load.rejected());
+                load.rejected(),
+                rounded(load.idleCpus()),
+                load.storeBytes());
     }
 
     private static Double rounded(OptionalDouble value) {

@@ -11,7 +11,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class ReloadingTrustManager extends X509ExtendedTrustManager {
     private final Supplier<X509ExtendedTrustManager> latest;
 
-    ReloadingTrustManager(Supplier<X509ExtendedTrustManager> latest) {
+    public ReloadingTrustManager(Supplier<X509ExtendedTrustManager> latest) {
         this.latest = latest;
     }
 

@@ -48,9 +48,11 @@ public final class LoadMeter {
             DoubleSupplier readUnits,
             DoubleSupplier writeUnits,
             LongSupplier rejected,
-            Supplier<Disk> disk) {}
+            Supplier<Disk> disk,
+            LongSupplier storeBytes) {}
 
-    private record Poll(long atMillis, long usedNanos, double readUnits, double writeUnits, long rejected) {}
+    private record Poll(
+            long atMillis, long usedNanos, double readUnits, double writeUnits, long rejected, long idleNanos) {}
 
     private final Sources sources;
     private final Scheduler scheduler;
@@ -91,7 +93,8 @@ public final class LoadMeter {
                 sources.cpus().usedNanos().getAsLong(),
                 sources.readUnits().getAsDouble(),
                 sources.writeUnits().getAsDouble(),
-                sources.rejected().getAsLong());
+                sources.rejected().getAsLong(),
+                sources.cpus().idleNanos().getAsLong());
         polls.addLast(now);
         if (polls.size() == POLLS) {
             load = between(polls.removeFirst(), now);
@@ -114,7 +117,11 @@ public final class LoadMeter {
                 writeUnits,
                 writeUnitsCeiling,
                 sources.disk().get().usedShare(),
-                now.rejected() - before.rejected());
+                now.rejected() - before.rejected(),
+                Math.min(now.idleNanos(), before.idleNanos()) < 0
+                        ? OptionalDouble.empty()
+                        : OptionalDouble.of(Math.max(0, now.idleNanos() - before.idleNanos()) / 1e9 / seconds),
+                sources.storeBytes().getAsLong());
     }
 
     private void updateCeiling(double measured, double least) {

@@ -15,7 +15,9 @@ import java.util.OptionalDouble;
  *   "readUnitsCeiling": 29000.0,
  *   "writeUnitsCeiling": 2900.0,
  *   "diskShare": 0.25,
- *   "refused": 0
+ *   "refused": 0,
+ *   "idleProcessors": 0.8,
+ *   "storeBytes": 2500000000
  * }
  * </pre>
  *
@@ -36,6 +38,8 @@ import java.util.OptionalDouble;
  *     minutes and decreases within hours, because the CPUs also do other work
  * @param diskShare the fraction of the data volume in use, from 0 to 1
  * @param rejected the number of requests rejected in the last minute because this member was overloaded
+ * @param idleCpus the idle CPUs of the whole machine; empty if the system does not report them
+ * @param storeBytes the size of the store's files
  */
 public record MemberLoad(
         double cpus,
@@ -44,7 +48,9 @@ public record MemberLoad(
         double writeUnitsPerSecond,
         OptionalDouble writeUnitsCeiling,
         double diskShare,
-        long rejected) {
+        long rejected,
+        OptionalDouble idleCpus,
+        long storeBytes) {
     /**
      * The measured cost of a read unit relative to a write unit; see docs/sizing.md. A write runs in every zone and
      * goes to disk, whereas one member serves a read.

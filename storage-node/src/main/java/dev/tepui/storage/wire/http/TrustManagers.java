@@ -31,8 +31,14 @@ public final class TrustManagers {
 
     /** Trusts the default CAs and the certificates of the bundle. */
     public static X509ExtendedTrustManager withDefaults(byte[] bundle) throws GeneralSecurityException, IOException {
+        return adding(bundle, manager(null));
+    }
+
+    /** Trusts the CAs that another manager trusts now, and the certificates of the bundle. */
+    public static X509ExtendedTrustManager adding(byte[] bundle, X509ExtendedTrustManager other)
+            throws GeneralSecurityException, IOException {
         List<Certificate> certificates = new ArrayList<>(parse(bundle));
-        certificates.addAll(List.of(manager(null).getAcceptedIssuers()));
+        certificates.addAll(List.of(other.getAcceptedIssuers()));
         return trusting(certificates);
     }
 

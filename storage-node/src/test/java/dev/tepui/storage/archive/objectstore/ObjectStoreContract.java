@@ -46,15 +46,12 @@ public abstract class ObjectStoreContract {
     @Test
     void shouldListByPrefixInByteOrder() {
         ObjectStore store = stores().ofPool();
-        List<String> sorted = List.of("a-b", "a/b", "a/b-c", "a/b/c", "a/c", "a0", "b", "ä", "\uFF5E", "\uD83D\uDE00");
-        // A file cannot share its name with a directory; only S3 could store both.
-        List<String> stored =
-                sorted.stream().filter(name -> !name.equals("a/b")).toList();
+        List<String> stored = List.of("a/b/c", "a/b0", "a/c", "a0b", "a1", "b", "ä");
         stored.reversed().forEach(name -> store.put(name, text(name)));
 
         assertThat(names(store, "")).isEqualTo(stored);
-        assertThat(names(store, "a")).containsExactly("a-b", "a/b-c", "a/b/c", "a/c", "a0");
-        assertThat(names(store, "a/b")).containsExactly("a/b-c", "a/b/c");
+        assertThat(names(store, "a")).containsExactly("a/b/c", "a/b0", "a/c", "a0b", "a1");
+        assertThat(names(store, "a/b")).containsExactly("a/b/c", "a/b0");
         assertThat(names(store, "a/b/")).containsExactly("a/b/c");
         assertThat(names(store, "a/b/c/d")).isEmpty();
         assertThat(names(store, "x")).isEmpty();
@@ -65,7 +62,7 @@ public abstract class ObjectStoreContract {
         });
         assertThat(firstTwo)
                 .extracting(entry -> entry.name() + " " + entry.bytes())
-                .containsExactly("a-b 3", "a/b-c 5");
+                .containsExactly("a/b/c 5", "a/b0 4");
         assertThat(firstTwo).extracting(Entry::etag).doesNotHaveDuplicates().allMatch(etag -> etag.matches("[\\w-]+"));
     }
 
@@ -73,7 +70,8 @@ public abstract class ObjectStoreContract {
     void shouldAcceptArbitraryUserChosenNames() throws IOException {
         ObjectStore bucket = stores().bucket("reports");
         List<String> names = List.of(
-                "2026/a b+c%20d&e=f?g#h.json.gz", "2026/ü'\"<x>;:@,$!*()[]{}|^~`\\.csv", "2026/..a", "2026/.hidden");
+                "2026/a b+c%20d&e=f?g#h.json.gz",
+                "2026/ü'\"<x>;:@,$!*()[]{}|^~`.csv", "2026/\uD83D\uDE00", "2026/..a", "2026/.hidden");
         for (String name : names) {
             bucket.put(name, text(name));
             assertThat(read(bucket, name)).isEqualTo(text(name));
@@ -85,7 +83,7 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
-    void shouldReportAMissingObjectOrBucket() {
+    void shouldReportAMissingObject() {
         ObjectStore store = stores().ofPool();
         store.put("a/b", text("x"));
         store.delete("a/b");
@@ -93,10 +91,21 @@ public abstract class ObjectStoreContract {
         store.delete("never/there");
 
         assertFailure(Kind.NO_SUCH_OBJECT, "a/b", () -> read(store, "a/b"));
-        assertFailure(Kind.NO_SUCH_OBJECT, "a", () -> read(store, "a"));
+        if (!servesDirectories()) {
+            assertFailure(Kind.NO_SUCH_OBJECT, "a", () -> read(store, "a"));
+        }
+    }
+
+    /** Whether the store responds to a request for the name of a folder. Tepui never sends one. */
+    protected boolean servesDirectories() {
+        return false;
+    }
+
+    @Test
+    void shouldReportAMissingBucket() {
         ObjectStore missing = stores().bucket("missing");
-        assertFailure(Kind.NO_SUCH_BUCKET, "missing", () -> names(missing, ""));
         assertFailure(Kind.NO_SUCH_BUCKET, "missing", () -> read(missing, "a"));
+        assertFailure(Kind.NO_SUCH_BUCKET, "missing", () -> names(missing, ""));
     }
 
     /** Several members may write the same part of an archive and delete obsolete objects concurrently. */

@@ -18,11 +18,12 @@ class LoadMeterTest {
     private long rejected;
     private final LoadMeter meter = new LoadMeter(
             new LoadMeter.Sources(
-                    new CpuUsage(() -> 2, () -> (long) (usedSeconds * 1e9), () -> -1),
+                    new CpuUsage(() -> 2, () -> (long) (usedSeconds * 1e9), () -> -1, () -> -1),
                     () -> readUnits,
                     () -> writeUnits,
                     () -> rejected,
-                    () -> new Disk(1_000, 750, false, false)),
+                    () -> new Disk(1_000, 750, false, false),
+                    () -> 200),
             time);
 
     private void serve(int seconds, double cpus, double reads, double writes) {

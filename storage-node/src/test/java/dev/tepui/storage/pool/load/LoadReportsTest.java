@@ -72,7 +72,7 @@ class LoadReportsTest {
                 () -> groups.stream().map(group -> group.at(member.address())).toList(),
                 network.at(member.address()),
                 time,
-                new CpuUsage(() -> 2, () -> usedNanos, () -> -1),
+                new CpuUsage(() -> 2, () -> usedNanos, () -> -1, () -> -1),
                 group -> 0,
                 () -> new Disk(100, 90, false, false)));
         network.at(member.address()).handle(reports::handle);

@@ -100,7 +100,7 @@ final class SimulatedAdapters implements Adapters, Network {
 
     @Override
     public CpuUsage cpus() {
-        return new CpuUsage(process::processors, () -> 0, () -> -1);
+        return new CpuUsage(process::processors, () -> 0, () -> -1, () -> -1);
     }
 
     @Override

@@ -11,6 +11,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -20,14 +21,16 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 
 /**
- * Resolves AWS credentials from, in this order, the files of a mounted Secret, the pod's service account token, or the
- * standard environment variables. Never uses the machine's identity, which does not belong to the pool.
+ * Resolves AWS credentials from, in this order, the files of a mounted Secret, the pod's service account token (IRSA),
+ * the standard environment variables, or EKS Pod Identity. Never uses the machine's identity, which does not belong to
+ * the pool.
  */
 public final class S3Credentials implements AwsCredentialsProvider {
     private final String service;
     private final Path directory;
     private final String region;
     private AwsCredentialsProvider ofServiceAccount;
+    private AwsCredentialsProvider ofPodIdentity;
 
     /**
      * Creates the provider without resolving credentials yet.
@@ -53,6 +56,11 @@ public final class S3Credentials implements AwsCredentialsProvider {
         try {
             return EnvironmentVariableCredentialsProvider.create().resolveCredentials();
         } catch (SdkClientException none) {
+            if (SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_FULL_URI
+                    .getStringValue()
+                    .isPresent()) {
+                return ofPodIdentity();
+            }
             throw new ObjectStoreException(
                     Kind.CREDENTIALS,
                     service + ": no credentials: set credentialsSecretRef, or give the members a service account with"
@@ -79,6 +87,22 @@ public final class S3Credentials implements AwsCredentialsProvider {
                     service + ": no credentials: the Secret must have the keys accessKeyId and secretAccessKey ("
                             + FailureReason.of(missing) + ")",
                     missing);
+        }
+    }
+
+    /** The provider renews the credentials before they expire, and reads the pod's token again for that. */
+    private synchronized AwsCredentials ofPodIdentity() {
+        if (ofPodIdentity == null) {
+            ofPodIdentity = ContainerCredentialsProvider.builder().build();
+        }
+        try {
+            return ofPodIdentity.resolveCredentials();
+        } catch (SdkClientException denied) {
+            throw new ObjectStoreException(
+                    Kind.CREDENTIALS,
+                    service + ": EKS Pod Identity issues no credentials: check its agent and the association of the"
+                            + " members' ServiceAccount (" + denied.getMessage() + ")",
+                    denied);
         }
     }
 

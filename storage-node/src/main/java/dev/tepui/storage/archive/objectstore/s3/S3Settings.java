@@ -4,10 +4,8 @@ import java.net.URI;
 import java.nio.file.Path;
 
 /**
- * The bucket and connection settings of an S3 object store.
+ * The connection settings of an S3 object store.
  *
- * @param bucket the bucket for backups
- * @param prefix the key prefix of all backup objects; empty, or ends with a slash
  * @param endpoint the endpoint of an S3-compatible store; null for AWS
  * @param region the signing region
  * @param pathStyle whether the bucket name is in the path instead of the host name
@@ -15,14 +13,7 @@ import java.nio.file.Path;
  * @param credentialsDirectory a directory with the files accessKeyId, secretAccessKey and optionally sessionToken,
  *     which are read for each request; null to use the environment or the pod's service account
  */
-public record S3Settings(
-        String bucket,
-        String prefix,
-        URI endpoint,
-        String region,
-        boolean pathStyle,
-        Path caFile,
-        Path credentialsDirectory) {
+public record S3Settings(URI endpoint, String region, boolean pathStyle, Path caFile, Path credentialsDirectory) {
     /** Describes the store's location for messages. */
     String describeLocation() {
         return endpoint == null ? "AWS, region " + region : endpoint.toString();

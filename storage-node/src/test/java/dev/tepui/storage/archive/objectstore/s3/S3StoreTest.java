@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
+import dev.tepui.storage.archive.objectstore.remote.Timeouts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -16,8 +18,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class S3StoreTest extends ObjectStoreContract {
-    private static final S3Connection.Timeouts SHORT = new S3Connection.Timeouts(
-            Duration.ofMillis(500), Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofSeconds(1));
+    private static final Timeouts SHORT =
+            new Timeouts(Duration.ofMillis(500), Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofSeconds(1));
 
     @TempDir
     private Path secret;
@@ -40,7 +45,7 @@ class S3StoreTest extends ObjectStoreContract {
     void start() throws IOException {
         server = new S3Server("backups", "reports", "acme.backups.2026");
         login(S3Server.KEY);
-        stores = connect(server.endpoint(), S3Connection.Timeouts.NORMAL);
+        stores = connect(server.endpoint(), Timeouts.NORMAL);
     }
 
     private void login(String key) throws IOException {
@@ -48,9 +53,14 @@ class S3StoreTest extends ObjectStoreContract {
         Files.writeString(secret.resolve("secretAccessKey"), "secret\n");
     }
 
-    private S3Stores connect(URI endpoint, S3Connection.Timeouts patience) {
-        return new S3Stores(
-                new S3Settings("backups", "shop/default/", endpoint, "us-east-1", true, null, secret), patience);
+    private ObjectStores connect(URI endpoint, Timeouts timeouts) {
+        S3Settings settings = new S3Settings(endpoint, "us-east-1", true, null, secret);
+        return new RemoteStores(new S3Account(settings, timeouts), "backups", "shop/default/");
+    }
+
+    private ObjectStores connectAsPod() {
+        S3Settings settings = new S3Settings(server.endpoint(), "eu-central-1", true, null, null);
+        return new RemoteStores(new S3Account(settings, Timeouts.NORMAL), "backups", "");
     }
 
     @AfterEach
@@ -96,13 +106,45 @@ class S3StoreTest extends ObjectStoreContract {
                 server.endpoint().toString());
         server.failWith(exchange -> exchange.getRequestMethod().equals("POST") && assumeRole(exchange));
         pod.forEach(System::setProperty);
-        try (S3Stores ofRole =
-                new S3Stores(new S3Settings("backups", "", server.endpoint(), "eu-central-1", true, null, null))) {
+        try (ObjectStores ofRole = connectAsPod()) {
             ofRole.ofPool().put("a", text("x"));
             assertThat(names(ofRole.ofPool(), "")).containsExactly("a");
         } finally {
             pod.keySet().forEach(System::clearProperty);
         }
+    }
+
+    /** The agent's credentials expire at once, so that each request needs the pod's current token. */
+    @Test
+    void shouldRenewTheCredentialsOfEksPodIdentity() throws IOException {
+        Path token = Files.writeString(secret.resolve("token"), "first");
+        Map<String, String> pod = Map.of(
+                "aws.containerCredentialsFullUri",
+                server.endpoint() + "/v1/credentials",
+                "aws.containerAuthorizationTokenFile",
+                token.toString());
+        List<String> presented = new CopyOnWriteArrayList<>();
+        server.failWith(
+                exchange -> exchange.getRequestURI().getPath().equals("/v1/credentials") && issue(exchange, presented));
+        pod.forEach(System::setProperty);
+        try (ObjectStores ofPod = connectAsPod()) {
+            ofPod.ofPool().put("a", text("x"));
+            Files.writeString(token, "second");
+
+            assertThat(names(ofPod.ofPool(), "")).containsExactly("a");
+            assertThat(presented).startsWith("first").endsWith("second");
+        } finally {
+            pod.keySet().forEach(System::clearProperty);
+        }
+    }
+
+    private static boolean issue(HttpExchange exchange, List<String> presented) throws IOException {
+        presented.add(exchange.getRequestHeaders().getFirst("Authorization"));
+        S3Server.respond(
+                exchange, 200, text("""
+                {"AccessKeyId": "%s", "SecretAccessKey": "secret", "Token": "session", "Expiration": "%s"}
+                """.formatted(S3Server.KEY, Instant.now().plusSeconds(30))));
+        return true;
     }
 
     private static boolean assumeRole(HttpExchange exchange) throws IOException {
@@ -120,8 +162,7 @@ class S3StoreTest extends ObjectStoreContract {
 
     @Test
     void shouldReportMissingCredentials() {
-        try (S3Stores none =
-                new S3Stores(new S3Settings("backups", "", server.endpoint(), "us-east-1", true, null, null))) {
+        try (ObjectStores none = connectAsPod()) {
             assertFailure(Kind.CREDENTIALS, "credentialsSecretRef", () -> names(none.ofPool(), ""));
         }
     }
@@ -162,7 +203,7 @@ class S3StoreTest extends ObjectStoreContract {
     @Test
     void shouldTimeOut() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                S3Stores hanging = connect(URI.create("http://127.0.0.1:" + silent.getLocalPort()), SHORT)) {
+                ObjectStores hanging = connect(URI.create("http://127.0.0.1:" + silent.getLocalPort()), SHORT)) {
             assertFailure(Kind.UNAVAILABLE, "does not respond in time", () -> names(hanging.ofPool(), ""));
             byte[] large = new byte[32 << 20];
             assertFailure(

@@ -3,6 +3,9 @@ package dev.tepui.storage.archive.objectstore.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
+import dev.tepui.storage.archive.objectstore.remote.Timeouts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,8 +32,8 @@ class S3TrustStoreTest {
         Path bundle = directory.resolve("ca.crt");
         KeyStore keys = certificate();
         try (S3Server server = new S3Server(context(keys), "backups");
-                S3Stores trusting = connect(server, bundle);
-                S3Stores strict = connect(server, null)) {
+                ObjectStores trusting = connect(server, bundle);
+                ObjectStores strict = connect(server, null)) {
             assertThatThrownBy(() -> trusting.ofPool().delete("a"))
                     .hasMessageContaining("no certificates in " + bundle);
             assertThatThrownBy(() -> strict.ofPool().delete("a")).hasMessageContaining("set the CA bundle");
@@ -46,8 +49,9 @@ class S3TrustStoreTest {
         }
     }
 
-    private S3Stores connect(S3Server server, Path bundle) {
-        return new S3Stores(new S3Settings("backups", "", server.endpoint(), "us-east-1", true, bundle, directory));
+    private ObjectStores connect(S3Server server, Path bundle) {
+        S3Settings settings = new S3Settings(server.endpoint(), "us-east-1", true, bundle, directory);
+        return new RemoteStores(new S3Account(settings, Timeouts.NORMAL), "backups", "");
     }
 
     private KeyStore certificate() throws IOException, InterruptedException, GeneralSecurityException {

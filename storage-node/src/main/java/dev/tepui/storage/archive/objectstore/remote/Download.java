@@ -1,35 +1,36 @@
-package dev.tepui.storage.archive.objectstore.s3;
+package dev.tepui.storage.archive.objectstore.remote;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
-import software.amazon.awssdk.core.ResponseInputStream;
-import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** An input stream over an S3 object that reconnects and resumes at the current position if the connection breaks. */
-final class S3Content extends InputStream {
-    /** Requests an object from a position on. If {@code etag} is not null, only that version is accepted. */
+/** An input stream over an object that reconnects and resumes at the current position if the connection breaks. */
+final class Download extends InputStream {
+    /** See {@link Bucket#get}. */
     interface Source {
-        ResponseInputStream<GetObjectResponse> from(long position, String etag);
+        Bucket.Part from(long position, String versionOrNull);
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(Download.class);
 
     /** Limit of consecutive connection failures without a byte received. */
     private static final int BREAKS_MAX = 3;
 
     private final Source source;
-    private final String etag;
+    private final String version;
     private final long length;
-    private ResponseInputStream<GetObjectResponse> content;
+    private Bucket.Part part;
     private long position;
     private int breaks;
 
-    S3Content(Source source) {
+    Download(Source source) {
         this.source = source;
-        content = source.from(0, null);
-        etag = content.response().eTag();
-        length = content.response().contentLength();
+        part = source.from(0, null);
+        version = part.version();
+        length = part.objectBytes();
     }
 
     @Override
@@ -43,16 +44,16 @@ final class S3Content extends InputStream {
         while (position < length) {
             Exception broken = null;
             try {
-                int read = content.read(into, offset, wanted);
+                int read = part.content().read(into, offset, wanted);
                 if (read >= 0) {
                     position += read;
                     breaks = read > 0 ? 0 : breaks;
                     return read;
                 }
-            } catch (IOException | SdkException failure) {
+            } catch (IOException | RuntimeException failure) {
                 broken = failure;
             }
-            content.abort();
+            close();
             if (++breaks > BREAKS_MAX) {
                 throw new ObjectStoreException(
                         Kind.UNAVAILABLE,
@@ -60,14 +61,17 @@ final class S3Content extends InputStream {
                                 + " bytes and could not be resumed",
                         broken);
             }
-            content = source.from(position, etag);
+            part = source.from(position, version);
         }
         return -1;
     }
 
-    /** Aborts the connection instead of draining the unread content. */
     @Override
     public void close() {
-        content.abort();
+        try {
+            part.abort().close();
+        } catch (IOException broken) {
+            LOG.debug("cannot abort a download", broken);
+        }
     }
 }

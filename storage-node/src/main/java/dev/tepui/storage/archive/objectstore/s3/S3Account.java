@@ -2,13 +2,15 @@ package dev.tepui.storage.archive.objectstore.s3;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
+import dev.tepui.storage.archive.objectstore.remote.Bucket;
+import dev.tepui.storage.archive.objectstore.remote.StoreAccount;
+import dev.tepui.storage.archive.objectstore.remote.Timeouts;
 import dev.tepui.storage.wire.http.TrustManagers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.TrustManager;
@@ -24,21 +26,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * <p>Requests use only basic S3 features, because many S3-compatible stores reject the SDK's newer defaults: trailing
  * checksums, signed chunks and {@code Expect: 100-continue}.
  */
-final class S3Connection implements AutoCloseable {
-    /**
-     * The client's timeouts.
-     *
-     * @param connecting the connect timeout
-     * @param silence the maximum wait for the next bytes of a response
-     * @param attempt the timeout for one whole response, excluding an object's content
-     * @param call the timeout for a call, including all three attempts
-     */
-    record Timeouts(Duration connecting, Duration silence, Duration attempt, Duration call) {
-        /** 16 MiB take 70 seconds at 2 Mbit/s. */
-        static final Timeouts NORMAL = new Timeouts(
-                Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(90), Duration.ofSeconds(200));
-    }
-
+public final class S3Account implements StoreAccount {
     private final S3Settings settings;
     private final Timeouts timeouts;
     private final S3Credentials credentials;
@@ -49,10 +37,15 @@ final class S3Connection implements AutoCloseable {
     private S3Client client;
     private FileTime loadedCaTime;
 
-    S3Connection(S3Settings settings, Timeouts patience) {
+    public S3Account(S3Settings settings, Timeouts timeouts) {
         this.settings = settings;
-        this.timeouts = patience;
+        this.timeouts = timeouts;
         credentials = new S3Credentials("object store", settings.credentialsDirectory(), settings.region());
+    }
+
+    @Override
+    public Bucket bucket(String name) {
+        return new S3Bucket(this, name);
     }
 
     S3Settings settings() {
