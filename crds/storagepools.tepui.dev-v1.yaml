@@ -117,7 +117,8 @@ spec:
               autoscaling:
                 description: "Scales `cells` automatically with the load. Omit `cells`\
                   \ from the manifest when you use it, because the operator does not\
-                  \ override a field that you apply. Disabled by default."
+                  \ override a field that you apply. Only default pools have it by\
+                  \ default."
                 properties:
                   maxCells:
                     description: "The maximum number of cells. Must be at least `minCells`."
@@ -131,6 +132,21 @@ spec:
                     maximum: 64.0
                     minimum: 1.0
                     type: "integer"
+                  selfManaged:
+                    description: "Makes the pool safe to leave alone, as a default\
+                      \ pool is. It adds a cell as soon as its data needs one, needs\
+                      \ no CPU limit, keeps the `cells` that you set with `kubectl\
+                      \ scale`, and puts repairs and upgrades before new members that\
+                      \ cannot start. Defaults to false."
+                    type: "boolean"
+                  zones:
+                    description: "Gives a pool of one member three zones as soon as\
+                      \ the cluster has three nodes. The operator removes this field\
+                      \ afterwards. Requires `selfManaged`."
+                    format: "int64"
+                    maximum: 3.0
+                    minimum: 3.0
+                    type: "integer"
                 required:
                 - "maxCells"
                 - "minCells"
@@ -138,6 +154,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "minCells must be less than or equal to maxCells"
                   rule: "self.minCells <= self.maxCells"
+                - message: "zones requires selfManaged"
+                  rule: "!has(self.zones) || has(self.selfManaged) && self.selfManaged"
               cells:
                 default: 1
                 description: "The number of members in each zone, from 1 to 64. When\
@@ -148,6 +166,54 @@ spec:
                 maximum: 64.0
                 minimum: 1.0
                 type: "integer"
+              egress:
+                description: "The proxy and the private CAs of all HTTP connections\
+                  \ to object stores, key services, sinks, migration sources and trace\
+                  \ collectors. Defaults to the chart value `egress`, which this field\
+                  \ replaces as a whole. A change causes a rolling restart."
+                properties:
+                  caBundleRef:
+                    description: "A ConfigMap with PEM-encoded CA certificates that\
+                      \ members trust in addition to the public CAs. Members reload\
+                      \ it without a restart."
+                    properties:
+                      key:
+                        default: "ca.crt"
+                        description: "The key of the CA bundle in the ConfigMap. Defaults\
+                          \ to `ca.crt`."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      name:
+                        description: "The name of a ConfigMap in the pool's namespace."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                    required:
+                    - "name"
+                    type: "object"
+                  noProxy:
+                    description: "Further hosts that bypass the proxy: domains with\
+                      \ their subdomains, IP addresses and CIDR blocks."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "an entry must be one domain, IP address or CIDR\
+                          \ block, without a scheme or a port"
+                        rule: "self.matches('^([*][.])?[A-Za-z0-9_.-]+$|^[0-9.]+/(3[0-2]|[12]?[0-9])$|^[0-9A-Fa-f]*:[0-9A-Fa-f:]+(/(12[0-8]|1[01][0-9]|[0-9]{1,2}))?$')"
+                    maxItems: 100
+                    type: "array"
+                  proxy:
+                    description: "The URL of an HTTP proxy, such as `http://proxy.example.com:3128`.\
+                      \ Cluster addresses and private IP addresses bypass it. Defaults\
+                      \ to direct connections."
+                    maxLength: 512
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "proxy must be http://host:port, without credentials"
+                      rule: "self.matches('^http://([A-Za-z0-9.-]+|[[][0-9A-Fa-f:]+[]]):[0-9]{1,5}/?$')"
+                type: "object"
               encryption:
                 description: "Enables encryption at rest for the members' files and\
                   \ for backups. Disabled by default. Enabling it causes a rolling\
@@ -422,6 +488,110 @@ spec:
                     maximum: 300.0
                     minimum: 5.0
                     type: "integer"
+                  azure:
+                    description: "Uses a container in Azure Blob Storage."
+                    properties:
+                      account:
+                        description: "The name of the storage account. It must not\
+                          \ have a hierarchical namespace."
+                        pattern: "^[a-z0-9]{3,24}$"
+                        type: "string"
+                      container:
+                        description: "The name of an existing container. Imports and\
+                          \ exports name containers as buckets."
+                        maxLength: 63
+                        minLength: 3
+                        pattern: "^[a-z0-9]+(-[a-z0-9]+)*$"
+                        type: "string"
+                      credentialsSecretRef:
+                        description: "A Secret with the key `accountKey`. Members\
+                          \ reload it without a restart. If omitted, members use the\
+                          \ Microsoft Entra Workload ID of their ServiceAccount."
+                        properties:
+                          name:
+                            description: "The name of the referenced object in the\
+                              \ same namespace."
+                            maxLength: 253
+                            minLength: 1
+                            type: "string"
+                        required:
+                        - "name"
+                        type: "object"
+                      endpoint:
+                        description: "The URL of the account's Blob service. Defaults\
+                          \ to `https://<account>.blob.core.windows.net`."
+                        maxLength: 512
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "endpoint must be an http or https URL without\
+                            \ credentials or a query"
+                          rule: "self.matches('^https?://[^/?#@\\\\s]+(/[a-z0-9]*)?$')"
+                      prefix:
+                        description: "The name prefix of the pool's backups. The pool's\
+                          \ namespace and name are appended to it. Defaults to no\
+                          \ prefix."
+                        maxLength: 200
+                        minLength: 1
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "prefix must consist of path segments separated\
+                            \ by single slashes. A segment may contain only letters,\
+                            \ digits, dots, hyphens and underscores, and must not\
+                            \ start with a dot"
+                          rule: "self.matches('^[A-Za-z0-9_-][A-Za-z0-9_.-]*(/[A-Za-z0-9_-][A-Za-z0-9_.-]*)*/?$')"
+                    required:
+                    - "account"
+                    - "container"
+                    type: "object"
+                  gcs:
+                    description: "Uses a bucket in Google Cloud Storage."
+                    properties:
+                      bucket:
+                        description: "The name of an existing bucket, without `gs://`."
+                        maxLength: 222
+                        minLength: 3
+                        pattern: "^[a-z0-9][a-z0-9_.-]*[a-z0-9]$"
+                        type: "string"
+                      credentialsSecretRef:
+                        description: "A Secret whose key `key.json` is the key of\
+                          \ a service account. Members reload it without a restart.\
+                          \ If omitted, members use Workload Identity Federation for\
+                          \ GKE."
+                        properties:
+                          name:
+                            description: "The name of the referenced object in the\
+                              \ same namespace."
+                            maxLength: 253
+                            minLength: 1
+                            type: "string"
+                        required:
+                        - "name"
+                        type: "object"
+                      endpoint:
+                        description: "The URL of a regional or private endpoint. Defaults\
+                          \ to `https://storage.googleapis.com`."
+                        maxLength: 512
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "endpoint must be an http or https URL without\
+                            \ credentials or a query"
+                          rule: "self.matches('^https?://[^/?#@\\\\s]+(/[a-z0-9]*)?$')"
+                      prefix:
+                        description: "The name prefix of the pool's backups. The pool's\
+                          \ namespace and name are appended to it. Defaults to no\
+                          \ prefix."
+                        maxLength: 200
+                        minLength: 1
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "prefix must consist of path segments separated\
+                            \ by single slashes. A segment may contain only letters,\
+                            \ digits, dots, hyphens and underscores, and must not\
+                            \ start with a dot"
+                          rule: "self.matches('^[A-Za-z0-9_-][A-Za-z0-9_.-]*(/[A-Za-z0-9_-][A-Za-z0-9_.-]*)*/?$')"
+                    required:
+                    - "bucket"
+                    type: "object"
                   recovery:
                     description: "Controls disaster recovery when the object store\
                       \ has the archives of a predecessor, which is an earlier pool\
@@ -452,7 +622,7 @@ spec:
                     type: "object"
                   s3:
                     description: "Uses a bucket in Amazon S3 or in an S3-compatible\
-                      \ store. Set either `s3` or `volumeClaim`."
+                      \ store. Set one of `s3`, `azure`, `gcs` and `volumeClaim`."
                     properties:
                       bucket:
                         description: "The name of an existing bucket."
@@ -542,7 +712,7 @@ spec:
                   volumeClaim:
                     description: "Uses a PersistentVolumeClaim that all members mount.\
                       \ If the pool has more than one member, its access mode must\
-                      \ be `ReadWriteMany`. Set either `s3` or `volumeClaim`."
+                      \ be `ReadWriteMany`."
                     properties:
                       claimName:
                         description: "The name of a PersistentVolumeClaim in the pool's\
@@ -568,8 +738,10 @@ spec:
                     type: "object"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "objectStore must specify exactly one of s3 and volumeClaim"
-                  rule: "has(self.s3) != has(self.volumeClaim)"
+                - message: "objectStore must specify exactly one of s3 and volumeClaim,\
+                    \ or else azure or gcs"
+                  rule: "[has(self.s3), has(self.azure), has(self.gcs), has(self.volumeClaim)].exists_one(set,\
+                    \ set)"
               otlpEndpoint:
                 description: "The OTLP/HTTP endpoint of an OpenTelemetry collector,\
                   \ such as `http://collector.monitoring:4318`. It receives spans\
@@ -1263,10 +1435,11 @@ spec:
                         type: "string"
                       securityContext:
                         description: "The security context of the pods. If omitted,\
-                          \ members run as user and group 65532. If set, only the\
-                          \ user and group IDs that it specifies apply, so `{}` lets\
-                          \ the cluster assign them, as OpenShift requires. Each other\
-                          \ field that you set overrides the operator's value."
+                          \ members run as user and group 65532, or with the first\
+                          \ IDs of an OpenShift namespace's ranges. If set, only the\
+                          \ IDs that it specifies apply, so `{}` lets the cluster\
+                          \ assign them. Each other field that you set overrides the\
+                          \ operator's value."
                         properties:
                           appArmorProfile:
                             properties:

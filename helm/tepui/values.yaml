@@ -118,20 +118,39 @@ defaultPoolTemplate:
   # the separate values. The operator does not start with an unknown field. A change does not affect existing pools.
   spec: {}
 
+defaultPoolGrowth:
+  # Makes new default pools self-managed: they expand their volumes, add and remove cells, and go from one member to
+  # three when the cluster has three nodes. A change of these values does not affect existing pools.
+  enabled: true
+  # The most cells of a default pool.
+  maxCells: 8
+  # The size up to which a default pool expands its volumes, such as `200Gi`. Defaults to what its memory can serve,
+  # which is 100Gi with 1Gi of memory.
+  maxVolumeSize: ""
+
+# The region of new default pools, which cannot change later. Give each cluster its own, because pools in the same
+# region cannot share a global table. Defaults to `us-east-1`.
+defaultPoolRegion: ""
+
 # The 1, 3 or 5 zones of the default pool, which the operator creates for the first Table of a namespace. If the list is
 # empty, the operator chooses three zones whose nodes accept pods without tolerations, or else three such nodes, or
 # else one member.
 defaultPoolZones: []
 
-# The `spec.objectStore` of the default pools that the operator creates, for backups, imports and exports. Set either
-# `s3` or `volumeClaim`. If the value is empty, these pools have no object store. The objects that it references, such
-# as the Secret with the credentials, must exist in each pool's namespace. A change does not affect existing pools.
+# The `spec.objectStore` of the default pools that the operator creates, for backups, imports and exports. Set one of
+# `s3`, `azure`, `gcs` and `volumeClaim`. If the value is empty, these pools have no object store. The objects that it
+# references, such as the Secret with the credentials, must exist in each pool's namespace. A change does not affect
+# existing pools.
 defaultPoolObjectStore: {}
 
 # The `spec.authentication` of new pools that do not specify it. `Required` rejects unauthenticated and unauthorized
 # requests. `Observe` allows them and lists the clients in the pool's status. `None` disables all checks. The operator
 # writes the value into the pool's spec before the pool serves requests, so a change does not affect existing pools.
 authentication: Observe
+
+# The `spec.egress` of all pools that do not specify it: the proxy and the private CAs of the members' connections to
+# other systems. A change causes a rolling restart of these pools.
+egress: {}
 
 # How long a member waits for a volume that is lost, or whose node was deleted, before the operator gives it a new one.
 # Set it higher than the time that your cluster takes to replace or restart a node with its disks.
@@ -202,12 +221,10 @@ topologySpreadConstraints: []
 # The number of old ReplicaSets that the operator's Deployment retains.
 revisionHistoryLimit: 10
 
-# The pod security context of the operator and of the uninstall Job. If the cluster assigns user IDs, as OpenShift does,
-# set `runAsUser` and `runAsGroup` to `null`.
+# The pod security context of the operator and of the uninstall Job. They run as the image's user, 65532, unless the
+# cluster assigns another, as OpenShift does.
 podSecurityContext:
   runAsNonRoot: true
-  runAsUser: 65532
-  runAsGroup: 65532
   seccompProfile:
     type: RuntimeDefault
 
@@ -218,7 +235,7 @@ securityContext:
   capabilities:
     drop: [ALL]
 
-# Additional environment variables for the operator and the uninstall Job, such as `JDK_JAVA_OPTIONS` or `HTTPS_PROXY`.
+# Additional environment variables for the operator and the uninstall Job, such as `JDK_JAVA_OPTIONS`.
 extraEnv: []
 # Additional volumes for the operator and the uninstall Job, for example with your own CA certificates.
 extraVolumes: []

@@ -82,6 +82,49 @@ groups:
             A change of zones or volumes has made no progress for an hour. To see why, run kubectl -n
             {{ $labels.pool_namespace }} describe storagepool {{ $labels.pool }}.
           runbook_url: "docs/monitoring.md#tepuipoolchangestuck"
+      - alert: TepuiPoolCannotGrow
+        expr: max by (namespace, job, pool_namespace, pool, reason) (tepui_operator_pool_growth_blocked{reason!="LimitReached"})
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Pool {{ $labels.pool_namespace }}/{{ $labels.pool }} cannot grow ({{ $labels.reason }})
+          description: >-
+            The cluster lacks nodes, quota or storage. The condition GrowthBlocked names the obstacle.
+          runbook_url: "docs/monitoring.md#tepuipoolcannotgrow"
+      - alert: TepuiPoolAtMaximum
+        expr: max by (namespace, job, pool_namespace, pool) (tepui_operator_pool_growth_blocked{reason="LimitReached"})
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Pool {{ $labels.pool_namespace }}/{{ $labels.pool }} needs more cells than it may have
+          description: >-
+            The condition GrowthBlocked names the limit to raise. Writes fail when the volumes are full.
+          runbook_url: "docs/monitoring.md#tepuipoolatmaximum"
+      - alert: TepuiSingleCopy
+        expr: max by (namespace, job, pool_namespace, pool) (tepui_operator_pool_copies) == 1
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: Pool {{ $labels.pool_namespace }}/{{ $labels.pool }} has one copy of its data
+          description: >-
+            The loss of a node stops it, and the loss of a volume loses data. Give it three nodes and three zones.
+          runbook_url: "docs/monitoring.md#tepuisinglecopy"
+      - alert: TepuiNoObjectStore
+        expr: >-
+          max by (namespace, job, pool_namespace, pool) (tepui_operator_pool_object_store_configured) == 0
+          and on (pool_namespace, pool) label_replace(label_replace(tepui_table_items > 0,
+          "pool_namespace", "$1", "namespace", "(.*)"), "pool", "$1", "tepui_dev_pool", "(.*)")
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: Pool {{ $labels.pool_namespace }}/{{ $labels.pool }} has data but no object store
+          description: >-
+            Its tables can have neither backups nor point-in-time recovery. Set spec.objectStore.
+          runbook_url: "docs/monitoring.md#tepuinoobjectstore"
       - alert: TepuiOperatorGone
         expr: absent(tepui_operator_build_info)
         for: 15m

@@ -10,11 +10,14 @@ These templates fall back to the defaults in values.yaml.
 
 {{- define "tepui.podSecurityContext" -}}
 {{- if hasKey .Values "podSecurityContext" }}
-{{- toYaml .Values.podSecurityContext }}
+{{- /* Helm keeps a null that removes no default. */}}
+{{- $context := dict }}
+{{- range $key, $value := .Values.podSecurityContext }}
+{{- if not (kindIs "invalid" $value) }}{{ $_ := set $context $key $value }}{{ end }}
+{{- end }}
+{{- toYaml $context }}
 {{- else -}}
-runAsGroup: 65532
 runAsNonRoot: true
-runAsUser: 65532
 seccompProfile:
   type: RuntimeDefault
 {{- end }}

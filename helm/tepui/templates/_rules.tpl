@@ -39,9 +39,10 @@
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
+# Events are listed to report why a pool cannot grow.
 - apiGroups: [""]
   resources: [events]
-  verbs: [create, patch]
+  verbs: [create, patch, list]
 # To authorize the clients of pools. Reviews are not stored.
 - apiGroups: [authorization.k8s.io]
   resources: [localsubjectaccessreviews]

@@ -77,6 +77,24 @@ spec:
             - name: TEPUI_DEFAULT_POOL_OBJECT_STORE
               value: {{ toJson . | quote }}
             {{- end }}
+            {{- with .Values.defaultPoolRegion }}
+            - name: TEPUI_DEFAULT_POOL_REGION
+              value: {{ . | quote }}
+            {{- end }}
+            {{- if eq (toString (.Values.defaultPoolGrowth).enabled) "false" }}
+            - name: TEPUI_DEFAULT_POOL_SELF_MANAGED
+              value: "false"
+            {{- end }}
+            - name: TEPUI_DEFAULT_POOL_MAX_CELLS
+              value: {{ (.Values.defaultPoolGrowth).maxCells | default 8 | quote }}
+            {{- with (.Values.defaultPoolGrowth).maxVolumeSize }}
+            - name: TEPUI_DEFAULT_POOL_MAX_VOLUME_SIZE
+              value: {{ . | quote }}
+            {{- end }}
+            {{- with .Values.egress }}
+            - name: TEPUI_NODE_EGRESS
+              value: {{ toJson . | quote }}
+            {{- end }}
             - name: TEPUI_POOL_AUTHENTICATION
               value: {{ .Values.authentication | default "Observe" | quote }}
             {{- with .Values.lostVolumeAfter }}

@@ -15,7 +15,9 @@ spec:
       port: {{ .Values.service.port }}
       targetPort: http
       protocol: TCP
+      appProtocol: http
     - name: https
       port: {{ include "tepui.tlsPort" . }}
       targetPort: https
       protocol: TCP
+      appProtocol: https

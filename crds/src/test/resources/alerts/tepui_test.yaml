@@ -440,6 +440,59 @@ tests:
               description: A change of zones or volumes has made no progress for an hour. To see why, run kubectl -n shop describe storagepool default.
               runbook_url: docs/monitoring.md#tepuipoolchangestuck
 
+  - name: pools that cannot grow, and unprotected pools
+    interval: 1m
+    input_series:
+      - series: tepui_operator_pool_growth_blocked{namespace="tepui-system", job="tepui", pool_namespace="shop", pool="default", reason="MembersPending"}
+        values: 1x70
+      - series: tepui_operator_pool_growth_blocked{namespace="tepui-system", job="tepui", pool_namespace="lab", pool="default", reason="LimitReached"}
+        values: 1x70
+      - series: tepui_operator_pool_copies{namespace="tepui-system", job="tepui", pool_namespace="shop", pool="default"}
+        values: 1x30 3x40
+      - series: tepui_operator_pool_copies{namespace="tepui-system", job="tepui", pool_namespace="lab", pool="default"}
+        values: 1x70
+      - series: tepui_operator_pool_object_store_configured{namespace="tepui-system", job="tepui", pool_namespace="shop", pool="default"}
+        values: 0x70
+      - series: tepui_operator_pool_object_store_configured{namespace="tepui-system", job="tepui", pool_namespace="lab", pool="default"}
+        values: 0x70
+      - series: tepui_table_items{namespace="shop", tepui_dev_pool="default", table="orders"}
+        values: 5x70
+      - series: tepui_table_items{namespace="lab", tepui_dev_pool="default", table="orders"}
+        values: 0x70
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: TepuiPoolCannotGrow
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: tepui-system, job: tepui, pool_namespace: shop, pool: default, reason: MembersPending}
+            exp_annotations:
+              summary: Pool shop/default cannot grow (MembersPending)
+              description: The cluster lacks nodes, quota or storage. The condition GrowthBlocked names the obstacle.
+              runbook_url: docs/monitoring.md#tepuipoolcannotgrow
+      - eval_time: 11m
+        alertname: TepuiPoolAtMaximum
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: tepui-system, job: tepui, pool_namespace: lab, pool: default}
+            exp_annotations:
+              summary: Pool lab/default needs more cells than it may have
+              description: The condition GrowthBlocked names the limit to raise. Writes fail when the volumes are full.
+              runbook_url: docs/monitoring.md#tepuipoolatmaximum
+      - eval_time: 61m
+        alertname: TepuiSingleCopy
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: tepui-system, job: tepui, pool_namespace: lab, pool: default}
+            exp_annotations:
+              summary: Pool lab/default has one copy of its data
+              description: The loss of a node stops it, and the loss of a volume loses data. Give it three nodes and three zones.
+              runbook_url: docs/monitoring.md#tepuisinglecopy
+      - eval_time: 61m
+        alertname: TepuiNoObjectStore
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: tepui-system, job: tepui, pool_namespace: shop, pool: default}
+            exp_annotations:
+              summary: Pool shop/default has data but no object store
+              description: Its tables can have neither backups nor point-in-time recovery. Set spec.objectStore.
+              runbook_url: docs/monitoring.md#tepuinoobjectstore
+
   - name: an operator that is no longer scraped
     interval: 1m
     input_series:

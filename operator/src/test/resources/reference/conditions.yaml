@@ -127,8 +127,20 @@ reasons:
     see: pools.md#autoscaling
   CellsApplied:
     StoragePool: Autoscaling=False
-    action: Remove `spec.cells` from the manifest.
+    action: Remove `spec.cells` from the manifest, or set the annotation that the message names.
     see: pools.md#autoscaling
+  MembersPending:
+    StoragePool: GrowthBlocked=True
+    action: Add nodes, quota or storage, as the message reports. The pool keeps serving.
+    see: pools.md#self-managed-pools
+  LimitReached:
+    StoragePool: GrowthBlocked=True
+    action: Raise the limit that the message names.
+    see: pools.md#self-managed-pools
+  ExpansionStuck:
+    StoragePool: GrowthBlocked=True
+    action: Check the capacity of the storage back end. The pool adds cells meanwhile.
+    see: pools.md#self-managed-pools
   LoadUnknown:
     StoragePool: Autoscaling=Unknown
     action: Wait, or upgrade the members.
@@ -138,7 +150,7 @@ reasons:
     action: Wait. If the reason persists, check the events of the PVCs in the message.
     see: disks.md#volume-expansion
   ExpansionRefused:
-    StoragePool: Stalled=True
+    StoragePool: Stalled=True, GrowthBlocked=True
     action: Check that the storage class allows volume expansion and that the namespace has enough quota.
     see: disks.md#volume-expansion
   ChangingMembers:

@@ -124,9 +124,10 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
+  # Events are listed to report why a pool cannot grow.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create, patch]
+    verbs: [create, patch, list]
   # To authorize the clients of pools. Reviews are not stored.
   - apiGroups: [authorization.k8s.io]
     resources: [localsubjectaccessreviews]
@@ -200,10 +201,12 @@ spec:
       port: 80
       targetPort: http
       protocol: TCP
+      appProtocol: http
     - name: https
       port: 443
       targetPort: https
       protocol: TCP
+      appProtocol: https
 ---
 # Source: tepui/templates/deployment.yaml
 apiVersion: apps/v1
@@ -242,9 +245,7 @@ spec:
     spec:
       serviceAccountName: tepui-operator
       securityContext:
-        runAsGroup: 65532
         runAsNonRoot: true
-        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -254,6 +255,8 @@ spec:
           env:
             - name: TEPUI_NODE_IMAGE
               value: "tepui/storage-node:0.1.0"
+            - name: TEPUI_DEFAULT_POOL_MAX_CELLS
+              value: "8"
             - name: TEPUI_POOL_AUTHENTICATION
               value: "Observe"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER

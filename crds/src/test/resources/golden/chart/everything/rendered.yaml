@@ -126,9 +126,10 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
+  # Events are listed to report why a pool cannot grow.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create, patch]
+    verbs: [create, patch, list]
   # To authorize the clients of pools. Reviews are not stored.
   - apiGroups: [authorization.k8s.io]
     resources: [localsubjectaccessreviews]
@@ -244,10 +245,12 @@ spec:
       port: 8080
       targetPort: http
       protocol: TCP
+      appProtocol: http
     - name: https
       port: 443
       targetPort: https
       protocol: TCP
+      appProtocol: https
 ---
 # Source: tepui/templates/deployment.yaml
 apiVersion: apps/v1
@@ -293,9 +296,7 @@ spec:
       imagePullSecrets:
         - name: registry
       securityContext:
-        runAsGroup: 65532
         runAsNonRoot: true
-        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -311,6 +312,8 @@ spec:
               value: "a,b,c"
             - name: TEPUI_DEFAULT_POOL_OBJECT_STORE
               value: "{\"s3\":{\"bucket\":\"backups\",\"region\":\"eu-central-1\"}}"
+            - name: TEPUI_DEFAULT_POOL_MAX_CELLS
+              value: "8"
             - name: TEPUI_POOL_AUTHENTICATION
               value: "Required"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER

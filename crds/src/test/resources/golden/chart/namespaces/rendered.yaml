@@ -130,9 +130,10 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
+  # Events are listed to report why a pool cannot grow.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create, patch]
+    verbs: [create, patch, list]
   # To authorize the clients of pools. Reviews are not stored.
   - apiGroups: [authorization.k8s.io]
     resources: [localsubjectaccessreviews]
@@ -192,9 +193,10 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
+  # Events are listed to report why a pool cannot grow.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create, patch]
+    verbs: [create, patch, list]
   # To authorize the clients of pools. Reviews are not stored.
   - apiGroups: [authorization.k8s.io]
     resources: [localsubjectaccessreviews]
@@ -293,10 +295,12 @@ spec:
       port: 80
       targetPort: http
       protocol: TCP
+      appProtocol: http
     - name: https
       port: 443
       targetPort: https
       protocol: TCP
+      appProtocol: https
 ---
 # Source: tepui/templates/deployment.yaml
 apiVersion: apps/v1
@@ -335,9 +339,7 @@ spec:
     spec:
       serviceAccountName: tepui-operator
       securityContext:
-        runAsGroup: 65532
         runAsNonRoot: true
-        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -351,6 +353,8 @@ spec:
               value: "shop,payments"
             - name: TEPUI_DEFAULT_POOL_ZONES
               value: "a,b,c"
+            - name: TEPUI_DEFAULT_POOL_MAX_CELLS
+              value: "8"
             - name: TEPUI_POOL_AUTHENTICATION
               value: "Observe"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER

@@ -160,9 +160,10 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
+  # Events are listed to report why a pool cannot grow.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create, patch]
+    verbs: [create, patch, list]
   # To authorize the clients of pools. Reviews are not stored.
   - apiGroups: [authorization.k8s.io]
     resources: [localsubjectaccessreviews]
@@ -291,10 +292,12 @@ spec:
       port: 80
       targetPort: http
       protocol: TCP
+      appProtocol: http
     - name: https
       port: 443
       targetPort: https
       protocol: TCP
+      appProtocol: https
 ---
 # Source: tepui/templates/deployment.yaml
 apiVersion: apps/v1
@@ -348,7 +351,9 @@ spec:
         - name: own
       priorityClassName: system-cluster-critical
       securityContext:
+        runAsGroup: null
         runAsNonRoot: true
+        runAsUser: null
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -360,6 +365,8 @@ spec:
               value: "registry.example.org:5000/tepui/storage-node:0.1.0"
             - name: TEPUI_NODE_IMAGE_PULL_SECRETS
               value: "mirror"
+            - name: TEPUI_DEFAULT_POOL_MAX_CELLS
+              value: "8"
             - name: TEPUI_POOL_AUTHENTICATION
               value: "Observe"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER

@@ -63,6 +63,9 @@ public interface OperatorSettings {
         /** The image pull Secrets for pools that specify none. They must exist in each pool's namespace. */
         Optional<List<String>> imagePullSecrets();
 
+        /** The {@code spec.egress} of pools that specify none, as JSON. */
+        Optional<String> egress();
+
         /** The timeout for connecting to a member's admin API. */
         @WithDefault("1s")
         Duration connectTimeout();
@@ -93,11 +96,25 @@ public interface OperatorSettings {
         /** The {@code spec.objectStore} of a default pool, as JSON. If absent, the pool has no backups. */
         Optional<String> objectStore();
 
+        /** The {@code spec.region} of a default pool. Defaults to {@code us-east-1}. */
+        Optional<String> region();
+
+        /** Whether a default pool expands its volumes, adds and removes cells, and gains zones. */
+        @WithDefault("true")
+        boolean selfManaged();
+
+        /** The most cells of a self-managed default pool. */
+        @WithDefault("8")
+        int maxCells();
+
+        /** The largest volume of a self-managed default pool. Defaults to the size that its memory can serve. */
+        Optional<String> maxVolumeSize();
+
         /**
          * The minimum age of a Table before the operator creates a default pool for it. The delay lets a StoragePool
          * from the same directory of manifests arrive first.
          */
-        @WithDefault("5s")
+        @WithDefault("3s")
         Duration after();
     }
 

@@ -1,6 +1,7 @@
 package dev.tepui.operator;
 
 import dev.tepui.crd.v1alpha1.Authentication;
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.apply.AccessApplier;
@@ -15,10 +16,12 @@ import dev.tepui.operator.apply.TenantApplier;
 import dev.tepui.operator.apply.TlsApplier;
 import dev.tepui.operator.backup.BackupSettings;
 import dev.tepui.operator.certificate.Certificates;
+import dev.tepui.operator.desired.DefaultGrowth;
 import dev.tepui.operator.desired.DefaultPool;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.metrics.ApiCallMetrics;
 import dev.tepui.operator.metrics.NodeCallMetrics;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.nodeclient.HttpNodeClient;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.observe.AccessObserver;
@@ -40,6 +43,7 @@ import dev.tepui.operator.pool.ClientAccess;
 import dev.tepui.operator.pool.PoolReconciler;
 import dev.tepui.operator.pool.Sharing;
 import dev.tepui.operator.table.TableReconciler;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -127,7 +131,9 @@ public class Wiring {
                 settings.node().image(),
                 settings.node().imagePullSecrets().orElse(List.of()),
                 settings.provisioningUrl().map(Wiring::withoutSlash).orElse(""),
-                settings.provisioningTlsUrl().map(Wiring::withoutSlash).orElse(""));
+                settings.provisioningTlsUrl().map(Wiring::withoutSlash).orElse(""),
+                Serialization.unmarshal(settings.node().egress().orElse("{}"), PoolEgress.class),
+                PodIds.OF_IMAGE);
     }
 
     private static String withoutSlash(String url) {
@@ -264,11 +270,15 @@ public class Wiring {
         if (!settings.create()) {
             return Optional.empty();
         }
-        PoolObjectStore objectStore = settings.objectStore()
-                .map(json -> Serialization.unmarshal(json, PoolObjectStore.class))
-                .orElse(null);
+        DefaultGrowth growth =
+                new DefaultGrowth(settings.maxCells(), settings.maxVolumeSize().map(Quantity::new));
         return Optional.of(DefaultPool.template(
-                settings.spec().orElse("{}"), settings.zones().orElse(List.of()), objectStore));
+                settings.spec().orElse("{}"),
+                new DefaultPool.Settings(
+                        settings.zones().orElse(List.of()),
+                        settings.objectStore().map(json -> Serialization.unmarshal(json, PoolObjectStore.class)),
+                        settings.region(),
+                        Optional.of(growth).filter(any -> settings.selfManaged()))));
     }
 
     @Produces

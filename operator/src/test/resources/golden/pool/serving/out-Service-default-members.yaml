@@ -19,11 +19,13 @@ metadata:
 spec:
   clusterIP: None
   ports:
-  - name: raft
+  - appProtocol: tcp
+    name: raft
     port: 8010
     protocol: TCP
     targetPort: raft
-  - name: admin
+  - appProtocol: http
+    name: admin
     port: 8020
     protocol: TCP
     targetPort: admin

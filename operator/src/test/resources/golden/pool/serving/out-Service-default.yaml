@@ -18,7 +18,8 @@ metadata:
     uid: pool-uid
 spec:
   ports:
-  - name: dynamodb
+  - appProtocol: http
+    name: dynamodb
     port: 8000
     protocol: TCP
     targetPort: dynamodb

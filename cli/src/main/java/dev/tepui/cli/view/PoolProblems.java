@@ -36,6 +36,7 @@ final class PoolProblems {
                     ConditionType.POISON_ENTRY,
                     ConditionType.STORAGE_LOW,
                     ConditionType.MEMORY_LOW,
+                    ConditionType.GROWTH_BLOCKED,
                     ConditionType.STORAGE_UNRESPONSIVE,
                     ConditionType.STORAGE_FAILING,
                     ConditionType.DATA_DAMAGED,

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 final class ObjectStoreSchema {
     private static final String STORE = "spec.objectStore";
     private static final String S3 = STORE + ".s3";
+    private static final String AZURE = STORE + ".azure";
+    private static final String GCS = STORE + ".gcs";
     private static final String CLAIM = STORE + ".volumeClaim";
 
     private ObjectStoreSchema() {}
@@ -18,8 +20,15 @@ final class ObjectStoreSchema {
         addRules(
                 at(root, STORE),
                 rule(
-                        "has(self.s3) != has(self.volumeClaim)",
-                        "objectStore must specify exactly one of s3 and volumeClaim"));
+                        "[has(self.s3), has(self.azure), has(self.gcs), has(self.volumeClaim)].exists_one(set, set)",
+                        "objectStore must specify exactly one of s3 and volumeClaim, or else azure or gcs"));
+        for (String vendor : new String[] {AZURE, GCS}) {
+            addRules(
+                    at(root, vendor + ".endpoint"),
+                    rule(
+                            "self.matches('^https?://[^/?#@\\\\s]+(/[a-z0-9]*)?$')",
+                            "endpoint must be an http or https URL without credentials or a query"));
+        }
         addRules(
                 at(root, S3 + ".bucket"),
                 rule(
@@ -44,7 +53,7 @@ final class ObjectStoreSchema {
                         "self.matches('^([*]|[A-Za-z0-9][A-Za-z0-9_.-]*(/[A-Za-z0-9_=-][A-Za-z0-9_=.-]*)*/?)$')",
                         "an allowed location must be bucket, bucket/folder or *. Names may contain only letters,"
                                 + " digits, dots, hyphens and underscores, and folders also equals signs"));
-        for (String prefix : new String[] {S3 + ".prefix", CLAIM + ".prefix"}) {
+        for (String prefix : new String[] {S3 + ".prefix", AZURE + ".prefix", GCS + ".prefix", CLAIM + ".prefix"}) {
             addRules(
                     at(root, prefix),
                     rule(

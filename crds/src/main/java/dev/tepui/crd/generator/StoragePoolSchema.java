@@ -145,7 +145,20 @@ final class StoragePoolSchema {
                 rule("self.all(z, self.exists_one(other, other.name == z.name))", "Zone names must be unique"));
         addRules(
                 at(root, "spec.autoscaling"),
-                rule("self.minCells <= self.maxCells", "minCells must be less than or equal to maxCells"));
+                rule("self.minCells <= self.maxCells", "minCells must be less than or equal to maxCells"),
+                rule("!has(self.zones) || has(self.selfManaged) && self.selfManaged", "zones requires selfManaged"));
+        addRules(
+                at(root, "spec.egress.proxy"),
+                rule(
+                        "self.matches('^http://([A-Za-z0-9.-]+|[[][0-9A-Fa-f:]+[]]):[0-9]{1,5}/?$')",
+                        "proxy must be http://host:port, without credentials"));
+        at(root, "spec.egress.noProxy[]").setMaxLength(253L);
+        addRules(
+                at(root, "spec.egress.noProxy[]"),
+                rule(
+                        "self.matches('^([*][.])?[A-Za-z0-9_.-]+$|^[0-9.]+/(3[0-2]|[12]?[0-9])$"
+                                + "|^[0-9A-Fa-f]*:[0-9A-Fa-f:]+(/(12[0-8]|1[01][0-9]|[0-9]{1,2}))?$')",
+                        "an entry must be one domain, IP address or CIDR block, without a scheme or a port"));
         addRules(
                 at(root, "spec.resources"),
                 rule(

@@ -53,9 +53,10 @@ public record MemberPodSpec(
         @JsonPropertyDescription("The scheduler of the pods. Defaults to the cluster's default scheduler.")
         String schedulerName,
 
-        @JsonPropertyDescription("The security context of the pods. If omitted, members run as user and group 65532."
-                + " If set, only the user and group IDs that it specifies apply, so `{}` lets the cluster"
-                + " assign them, as OpenShift requires. Each other field that you set overrides the"
+        @JsonPropertyDescription("The security context of the pods. If omitted, members run as user and group 65532,"
+                + " or with the first IDs of an OpenShift namespace's ranges. If set, only the IDs that it"
+                + " specifies apply, so `{}` lets the cluster"
+                + " assign them. Each other field that you set overrides the"
                 + " operator's value.")
         PodSecurityContext securityContext,
 

@@ -15,4 +15,27 @@ public record PoolAutoscaling(
         Integer minCells,
 
         @Required @Min(1) @Max(64) @JsonPropertyDescription("The maximum number of cells. Must be at least `minCells`.")
-        Integer maxCells) {}
+        Integer maxCells,
+
+        @JsonPropertyDescription(
+                "Makes the pool safe to leave alone, as a default pool is. It adds a cell as soon as its"
+                        + " data needs one, needs no CPU limit, keeps the `cells` that you set with `kubectl"
+                        + " scale`, and puts"
+                        + " repairs and upgrades before new members that cannot start. Defaults to false.")
+        Boolean selfManaged,
+
+        @Min(3)
+        @Max(3)
+        @JsonPropertyDescription("Gives a pool of one member three zones as soon as the cluster has three nodes. The"
+                + " operator removes this field afterwards. Requires `selfManaged`.")
+        Integer zones) {
+
+    public PoolAutoscaling(Integer minCells, Integer maxCells) {
+        this(minCells, maxCells, null, null);
+    }
+
+    public static boolean isSelfManaged(StoragePool pool) {
+        PoolAutoscaling autoscaling = pool.getSpec().getAutoscaling();
+        return autoscaling != null && Boolean.TRUE.equals(autoscaling.selfManaged());
+    }
+}

@@ -8,16 +8,17 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** The object store for a pool's backups: either an S3 bucket or a PVC. */
+/** The object store for a pool's backups: a bucket of one vendor, or a PVC. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PoolObjectStore(
         @JsonPropertyDescription(
-                "Uses a bucket in Amazon S3 or in an S3-compatible store. Set either `s3` or `volumeClaim`.")
+                "Uses a bucket in Amazon S3 or in an S3-compatible store. Set one of `s3`, `azure`, `gcs` and"
+                        + " `volumeClaim`.")
         S3Bucket s3,
 
         @JsonPropertyDescription("Uses a PersistentVolumeClaim that all members mount. If the pool has more than one"
-                + " member, its access mode must be `ReadWriteMany`. Set either `s3` or `volumeClaim`.")
+                + " member, its access mode must be `ReadWriteMany`.")
         ObjectStoreClaim volumeClaim,
 
         @JsonPropertyDescription("The buckets (`bucket`) and folders (`bucket/folder`) that imports and exports may"
@@ -36,7 +37,23 @@ public record PoolObjectStore(
                 + " requests. Defaults to 60. A change causes a rolling restart.")
         @Min(5)
         @Max(300)
-        Integer archiveIntervalSeconds) {
+        Integer archiveIntervalSeconds,
+
+        @JsonPropertyDescription("Uses a container in Azure Blob Storage.")
+        AzureContainer azure,
+
+        @JsonPropertyDescription("Uses a bucket in Google Cloud Storage.")
+        GcsBucket gcs) {
+
+    /** An object store on S3 or on a volume. */
+    public PoolObjectStore(
+            S3Bucket s3,
+            ObjectStoreClaim volumeClaim,
+            List<String> allowedLocations,
+            PoolRecovery recovery,
+            Integer archiveIntervalSeconds) {
+        this(s3, volumeClaim, allowedLocations, recovery, archiveIntervalSeconds, null, null);
+    }
     /** An object store with the default recovery policy and archive interval. */
     public PoolObjectStore(S3Bucket s3, ObjectStoreClaim volumeClaim, List<String> allowedLocations) {
         this(s3, volumeClaim, allowedLocations, null, null);

@@ -41,7 +41,8 @@ public final class StoragePoolSpec {
     private Integer cells = 1;
 
     @JsonPropertyDescription("Scales `cells` automatically with the load. Omit `cells` from the manifest when you"
-            + " use it, because the operator does not override a field that you apply. Disabled by default.")
+            + " use it, because the operator does not override a field that you apply. Only default pools"
+            + " have it by default.")
     private PoolAutoscaling autoscaling;
 
     @Min(1)
@@ -192,6 +193,11 @@ public final class StoragePoolSpec {
             + " Secret are not restricted. Defaults to all tables. A change causes a rolling restart.")
     @Size(max = 100)
     private List<String> allowedMigrationSources;
+
+    @JsonPropertyDescription("The proxy and the private CAs of all HTTP connections to object stores, key services,"
+            + " sinks, migration sources and trace collectors. Defaults to the chart value `egress`, which this field"
+            + " replaces as a whole. A change causes a rolling restart.")
+    private PoolEgress egress;
 
     public List<PoolZone> getZones() {
         return zones;
@@ -407,6 +413,14 @@ public final class StoragePoolSpec {
 
     public void setVectorMemoryPercent(Integer vectorMemoryPercent) {
         this.vectorMemoryPercent = vectorMemoryPercent;
+    }
+
+    public PoolEgress getEgress() {
+        return egress;
+    }
+
+    public void setEgress(PoolEgress egress) {
+        this.egress = egress;
     }
 
     public List<String> getAllowedMigrationSources() {

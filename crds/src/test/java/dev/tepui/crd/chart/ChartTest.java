@@ -165,7 +165,7 @@ class ChartTest {
                         "authentication.k8s.io tokenreviews create",
                         "core nodes list",
                         "core namespaces list",
-                        "core events create,patch",
+                        "core events create,patch,list",
                         "authorization.k8s.io localsubjectaccessreviews create",
                         "coordination.k8s.io leases get,list,watch,create,update,patch")
                 .noneMatch(line -> line.contains("*"));

@@ -24,6 +24,7 @@ import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.plan.RequestedPass;
 import dev.tepui.operator.plan.StalledPod;
 import dev.tepui.operator.plan.VolumeSizePlan;
+import dev.tepui.operator.plan.ZoneGrowth;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.PoolOutcome;
@@ -133,6 +134,7 @@ public final class PoolApplier {
         if (plan.formation() instanceof BootstrapPlan.Restart restart) {
             restart(restart.hosts(), PoolNames.of(observed.pool()), context.getClient());
         }
+        plan.zones().ifPresent(edit -> write(edit, observed.pool(), context.getClient()));
         return new PoolOutcome(
                 bootstrap(plan.formation(), observed),
                 List.copyOf(conflicts),
@@ -157,6 +159,15 @@ public final class PoolApplier {
                 names.namespace(), names.name(), wanted.cells(), wanted.reason());
         ObjectNode spec = JsonNodeFactory.instance.objectNode().put("cells", wanted.cells());
         return new FieldEdit(DesiredCells.MANAGER, "spec", spec).tryWrite(pool, client);
+    }
+
+    /** The next reconciliation decides again if the pool was modified concurrently. */
+    private static void write(ZoneGrowth edit, StoragePool pool, KubernetesClient client) {
+        if (new FieldEdit(DesiredCells.MANAGER, edit.part(), edit.fields()).tryWrite(pool, client)) {
+            LOG.infof(
+                    "edited a pool that gains zones namespace=%s pool=%s reason=%s",
+                    pool.getMetadata().getNamespace(), pool.getMetadata().getName(), edit.reason());
+        }
     }
 
     /**

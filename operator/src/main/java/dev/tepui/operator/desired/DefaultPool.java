@@ -2,11 +2,11 @@ package dev.tepui.operator.desired;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.PoolZone;
@@ -15,20 +15,17 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Builds the default StoragePool for a namespace in which only a Table was applied. The pool has no owner reference: it
  * outlives that Table, and users may change it as if they had created it.
  */
 public final class DefaultPool {
-    private static final int ZONES = 3;
     private static final int ZONE_NAME_MAX_CHARS = 20;
-    private static final String REQUIRED = "DoNotSchedule";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The model's annotations ignore unknown fields, and this mapper overrides them. */
@@ -40,31 +37,50 @@ public final class DefaultPool {
                 }
             });
 
+    /**
+     * The operator's separate settings for default pools, which the fields of the template override.
+     *
+     * @param zones empty to use the cluster's zones
+     * @param growth empty if the pools do not manage themselves
+     */
+    public record Settings(
+            List<String> zones,
+            Optional<PoolObjectStore> objectStore,
+            Optional<String> region,
+            Optional<DefaultGrowth> growth) {}
+
     private DefaultPool() {}
 
     /**
      * Combines the operator's settings for default pools.
      *
      * @param json a spec, which may omit the zones
-     * @param zones the zone names for a spec that has none; empty to use the cluster's zones
-     * @param objectStore for a spec that has none; may be null
      * @throws IllegalArgumentException if the spec has an unknown field, because a misspelled one could leave pools
      *     unencrypted
      */
-    public static StoragePoolSpec template(String json, List<String> zones, PoolObjectStore objectStore) {
+    public static StoragePoolSpec template(String json, Settings settings) {
         StoragePoolSpec spec;
+        JsonNode given;
         try {
+            given = JSON.readTree(json);
             spec = STRICT.readValue(json, StoragePoolSpec.class);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     "the template for default pools is invalid: " + e.getOriginalMessage(), e);
         }
-        if (spec.getZones() == null && !zones.isEmpty()) {
-            spec.setZones(zones.stream().map(name -> new PoolZone(name, null)).toList());
+        if (spec.getZones() == null && !settings.zones().isEmpty()) {
+            spec.setZones(settings.zones().stream()
+                    .map(name -> new PoolZone(name, null))
+                    .toList());
         }
         if (spec.getObjectStore() == null) {
-            spec.setObjectStore(objectStore);
+            spec.setObjectStore(settings.objectStore().orElse(null));
         }
+        if (!given.has("region")) {
+            settings.region().ifPresent(spec::setRegion);
+        }
+        settings.growth()
+                .ifPresent(growth -> growth.addTo(spec, given.path("storage").has("whenScaled")));
         return spec;
     }
 
@@ -85,17 +101,20 @@ public final class DefaultPool {
         ObjectNode fields = JSON.valueToTree(template);
         if (template.getZones() == null) {
             List<PoolZone> zones = clusterZones.stream()
-                    .limit(ZONES)
+                    .limit(CellSpreading.ZONES)
                     .sorted()
                     .map(DefaultPool::zone)
                     .toList();
-            if (zones.stream().map(PoolZone::name).distinct().count() == ZONES) {
+            if (zones.stream().map(PoolZone::name).distinct().count() == CellSpreading.ZONES) {
                 fields.putPOJO("zones", zones);
-            } else if (clusterNodes >= ZONES) {
-                fields.putPOJO("zones", onAnyNode("a", "b", "c"));
-                spreadOverNodes(fields.withArray("/podTemplate/spec/topologySpreadConstraints"), PoolNames.of(pool));
+            } else if (clusterNodes >= CellSpreading.ZONES) {
+                fields.putPOJO("zones", CellSpreading.onAnyNode(CellSpreading.ZONES));
+                CellSpreading.spread(fields, Labels.HOSTNAME, PoolNames.of(pool));
             } else {
-                fields.putPOJO("zones", onAnyNode("a"));
+                fields.putPOJO("zones", CellSpreading.onAnyNode(1));
+                if (fields.at("/autoscaling/selfManaged").asBoolean()) {
+                    fields.withObject("/autoscaling").put("zones", CellSpreading.ZONES);
+                }
             }
         }
         StoragePoolSpec spec = JSON.convertValue(fields, StoragePoolSpec.class);
@@ -105,34 +124,6 @@ public final class DefaultPool {
         pool.setSpec(spec);
         pool.setStatus(null);
         return pool;
-    }
-
-    private static List<PoolZone> onAnyNode(String... zones) {
-        return Stream.of(zones).map(name -> new PoolZone(name, Map.of())).toList();
-    }
-
-    /**
-     * Keeps the members of each cell on different nodes, unless the template has its own rule for that. An
-     * anti-affinity could not select the pod's own cell before Kubernetes 1.31.
-     */
-    private static void spreadOverNodes(ArrayNode constraints, PoolNames names) {
-        boolean hasOwnRule = constraints
-                .valueStream()
-                .anyMatch(rule -> Labels.HOSTNAME.equals(
-                                rule.path("topologyKey").asText())
-                        && REQUIRED.equals(rule.path("whenUnsatisfiable").asText()));
-        if (!hasOwnRule) {
-            constraints.addPOJO(new TopologySpreadConstraintBuilder()
-                    .withTopologyKey(Labels.HOSTNAME)
-                    .withMaxSkew(1)
-                    .withMinDomains(ZONES)
-                    .withWhenUnsatisfiable(REQUIRED)
-                    .withNewLabelSelector()
-                    .withMatchLabels(Labels.selectorOfPool(names))
-                    .endLabelSelector()
-                    .withMatchLabelKeys("apps.kubernetes.io/pod-index")
-                    .build());
-        }
     }
 
     private static PoolZone zone(String label) {

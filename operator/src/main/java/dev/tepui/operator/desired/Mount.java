@@ -1,5 +1,6 @@
 package dev.tepui.operator.desired;
 
+import dev.tepui.crd.v1alpha1.CaBundleReference;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
@@ -22,6 +23,22 @@ record Mount(Volume volume, String path, Boolean readOnly) {
                         .withDefaultMode(StorageNodePod.SECRET_MODE)
                         .withOptional(true)
                         .endSecret()
+                        .build(),
+                path,
+                true);
+    }
+
+    /** Mounts an optional CA bundle as {@link CaBundleReference#DEFAULT_KEY}. */
+    static Mount ofCaBundle(String volume, CaBundleReference bundle, String path) {
+        return new Mount(
+                new VolumeBuilder()
+                        .withName(volume)
+                        .withNewConfigMap()
+                        .withName(bundle.name())
+                        .withDefaultMode(StorageNodePod.SECRET_MODE)
+                        .withOptional(true)
+                        .addNewItem(bundle.key(), null, CaBundleReference.DEFAULT_KEY)
+                        .endConfigMap()
                         .build(),
                 path,
                 true);

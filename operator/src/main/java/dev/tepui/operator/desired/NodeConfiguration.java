@@ -84,6 +84,7 @@ final class NodeConfiguration {
         memoryBytes(settings.resources())
                 .ifPresent(bytes -> environment.put("TEPUI_MEMORY_BYTES", bytes.toPlainString()));
         environment.putAll(ObjectStoreAccess.environment(pool));
+        environment.putAll(EgressSettings.environment(pool, defaults));
         Optional.ofNullable(pool.getSpec().getAudit())
                 .ifPresent(wanted -> environment.put("TEPUI_AUDIT_LOG_LEVEL", auditLevel(wanted)));
         Optional.ofNullable(pool.getSpec().getVectorMemoryPercent())

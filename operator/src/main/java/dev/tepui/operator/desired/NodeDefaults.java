@@ -1,5 +1,7 @@
 package dev.tepui.operator.desired;
 
+import dev.tepui.crd.v1alpha1.PoolEgress;
+import dev.tepui.operator.naming.PodIds;
 import java.util.List;
 
 /**
@@ -10,12 +12,37 @@ import java.util.List;
  * @param provisioningBaseUrl the base URL to which nodes forward CreateTable calls; empty if the nodes' own catalogue
  *     handles them
  * @param provisioningTlsBaseUrl the TLS base URL, for nodes of pools with TLS; empty if there is none
+ * @param egress for pools that specify none
+ * @param ids for pools that specify no security context
  */
 public record NodeDefaults(
-        String image, List<String> imagePullSecrets, String provisioningBaseUrl, String provisioningTlsBaseUrl) {
+        String image,
+        List<String> imagePullSecrets,
+        String provisioningBaseUrl,
+        String provisioningTlsBaseUrl,
+        PoolEgress egress,
+        PodIds ids) {
+
+    /** Creates the defaults for a cluster without a proxy. */
+    public NodeDefaults(
+            String image, List<String> imagePullSecrets, String provisioningBaseUrl, String provisioningTlsBaseUrl) {
+        this(
+                image,
+                imagePullSecrets,
+                provisioningBaseUrl,
+                provisioningTlsBaseUrl,
+                new PoolEgress(null, null, null),
+                PodIds.OF_IMAGE);
+    }
+
     /** Creates the defaults for an operator without a TLS endpoint. */
     public NodeDefaults(String image, List<String> imagePullSecrets, String provisioningBaseUrl) {
         this(image, imagePullSecrets, provisioningBaseUrl, "");
+    }
+
+    public NodeDefaults with(PodIds ofNamespace) {
+        return new NodeDefaults(
+                image, imagePullSecrets, provisioningBaseUrl, provisioningTlsBaseUrl, egress, ofNamespace);
     }
 
     /** URL of the provisioning endpoint of one pool; empty when there is none. */

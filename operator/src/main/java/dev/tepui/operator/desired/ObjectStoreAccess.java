@@ -1,12 +1,16 @@
 package dev.tepui.operator.desired;
 
+import dev.tepui.crd.v1alpha1.AzureContainer;
 import dev.tepui.crd.v1alpha1.CaBundleReference;
+import dev.tepui.crd.v1alpha1.GcsBucket;
+import dev.tepui.crd.v1alpha1.LocalReference;
 import dev.tepui.crd.v1alpha1.ObjectStoreClaim;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.S3Bucket;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +32,34 @@ final class ObjectStoreAccess {
     private static final String DIRECTORY_PREFIX = "backups";
     private static final String CREDENTIALS = "/etc/tepui/object-store/credentials";
     private static final String CAS = "/etc/tepui/object-store/authorities";
+
+    /** What the stores of all vendors have. {@code folder} is the bucket and the prefix, with a final slash. */
+    private record Remote(String scheme, String folder, String endpoint, LocalReference credentials) {
+        static Optional<Remote> of(PoolObjectStore store) {
+            if (store.azure() != null) {
+                AzureContainer azure = store.azure();
+                return Optional.of(new Remote(
+                        "azure",
+                        azure.container() + "/" + directory(azure.prefix()),
+                        azure.endpoint(),
+                        azure.credentialsSecretRef()));
+            }
+            if (store.gcs() != null) {
+                GcsBucket gcs = store.gcs();
+                return Optional.of(new Remote(
+                        "gs",
+                        gcs.bucket() + "/" + directory(gcs.prefix()),
+                        gcs.endpoint(),
+                        gcs.credentialsSecretRef()));
+            }
+            return Optional.ofNullable(store.s3())
+                    .map(s3 -> new Remote(
+                            "s3",
+                            s3.bucket() + "/" + directory(s3.prefix()),
+                            s3.endpoint(),
+                            s3.credentialsSecretRef()));
+        }
+    }
 
     private ObjectStoreAccess() {}
 
@@ -51,9 +83,7 @@ final class ObjectStoreAccess {
      * namespace names contain no dot.
      */
     static PoolObjectStore confined(PoolObjectStore template, String namespace) {
-        String parent = template.s3() == null
-                ? ""
-                : template.s3().bucket() + "/" + directory(template.s3().prefix());
+        String parent = Remote.of(template).map(Remote::folder).orElse("");
         List<String> locations = Optional.ofNullable(template.allowedLocations())
                 .orElse(List.of(parent + NAMESPACE + "." + PoolNames.DEFAULT_POOL));
         return new PoolObjectStore(
@@ -63,13 +93,16 @@ final class ObjectStoreAccess {
                         .map(location -> location.replace(NAMESPACE, namespace))
                         .toList(),
                 template.recovery(),
-                template.archiveIntervalSeconds());
+                template.archiveIntervalSeconds(),
+                template.azure(),
+                template.gcs());
     }
 
     private static Map<String, String> environment(PoolObjectStore store, PoolNames names) {
         String place = names.namespace() + "/" + names.name() + "/";
-        if (store != null && store.s3() != null) {
-            return environment(store.s3(), place);
+        Optional<Remote> remote = Optional.ofNullable(store).flatMap(Remote::of);
+        if (remote.isPresent()) {
+            return environment(store, remote.get(), place);
         }
         if (store != null && store.volumeClaim() != null) {
             String prefix = Optional.ofNullable(store.volumeClaim().prefix()).orElse(DIRECTORY_PREFIX);
@@ -78,18 +111,24 @@ final class ObjectStoreAccess {
         return Map.of();
     }
 
-    private static Map<String, String> environment(S3Bucket s3, String place) {
+    private static Map<String, String> environment(PoolObjectStore store, Remote remote, String place) {
+        Map<String, String> environment = new TreeMap<>(store.s3() == null ? Map.of() : environment(store.s3()));
+        environment.put(VARIABLE, remote.scheme() + "://" + remote.folder() + place);
+        Optional.ofNullable(remote.endpoint()).ifPresent(url -> environment.put(VARIABLE + "_ENDPOINT", url));
+        Optional.ofNullable(store.azure()).ifPresent(azure -> environment.put(VARIABLE + "_ACCOUNT", azure.account()));
+        if (remote.credentials() != null) {
+            environment.put(VARIABLE + "_CREDENTIALS_DIRECTORY", CREDENTIALS);
+        }
+        return environment;
+    }
+
+    private static Map<String, String> environment(S3Bucket s3) {
         Map<String, String> environment = new TreeMap<>();
-        environment.put(VARIABLE, "s3://" + s3.bucket() + "/" + directory(s3.prefix()) + place);
-        Optional.ofNullable(s3.endpoint()).ifPresent(url -> environment.put(VARIABLE + "_ENDPOINT", url));
         Optional.ofNullable(s3.region()).ifPresent(region -> environment.put(VARIABLE + "_REGION", region));
         Optional.ofNullable(s3.pathStyle())
                 .ifPresent(path -> environment.put(VARIABLE + "_PATH_STYLE", path.toString()));
         if (s3.caBundleRef() != null) {
             environment.put(VARIABLE + "_CA_FILE", CAS + "/" + CaBundleReference.DEFAULT_KEY);
-        }
-        if (s3.credentialsSecretRef() != null) {
-            environment.put(VARIABLE + "_CREDENTIALS_DIRECTORY", CREDENTIALS);
         }
         return environment;
     }
@@ -103,18 +142,27 @@ final class ObjectStoreAccess {
     /** Adds the object store's volumes to the pod template. */
     static PodTemplateSpec mount(StoragePool pool, PodTemplateSpec template) {
         PoolObjectStore store = pool.getSpec().getObjectStore();
-        List<Mount> mounts = new ArrayList<>();
-        if (store != null && store.s3() != null) {
-            Optional.ofNullable(store.s3().caBundleRef())
-                    .map(ObjectStoreAccess::mount)
-                    .ifPresent(mounts::add);
-            Optional.ofNullable(store.s3().credentialsSecretRef())
-                    .map(secret -> Mount.ofSecret("object-store-credentials", secret.name(), CREDENTIALS))
-                    .ifPresent(mounts::add);
-        } else if (store != null && store.volumeClaim() != null) {
-            mounts.add(mount(store.volumeClaim()));
+        if (store == null) {
+            return template;
         }
+        List<Mount> mounts = new ArrayList<>();
+        Optional.ofNullable(store.s3())
+                .map(S3Bucket::caBundleRef)
+                .ifPresent(bundle -> mounts.add(Mount.ofCaBundle("object-store-authorities", bundle, CAS)));
+        Remote.of(store)
+                .map(Remote::credentials)
+                .ifPresent(
+                        secret -> mounts.add(Mount.ofSecret("object-store-credentials", secret.name(), CREDENTIALS)));
+        Optional.ofNullable(store.volumeClaim()).map(ObjectStoreAccess::mount).ifPresent(mounts::add);
         PodTemplateSpec mounted = template;
+        if (store.azure() != null && store.azure().credentialsSecretRef() == null) {
+            // Azure's webhook gives a token only to pods with this label.
+            mounted = new PodTemplateSpecBuilder(template)
+                    .editMetadata()
+                    .addToLabels("azure.workload.identity/use", "true")
+                    .endMetadata()
+                    .build();
+        }
         for (Mount mount : mounts) {
             mounted = mount.addTo(mounted);
         }
@@ -129,20 +177,5 @@ final class ObjectStoreAccess {
                         .build(),
                 DIRECTORY,
                 null);
-    }
-
-    private static Mount mount(CaBundleReference bundle) {
-        return new Mount(
-                new VolumeBuilder()
-                        .withName("object-store-authorities")
-                        .withNewConfigMap()
-                        .withName(bundle.name())
-                        .withDefaultMode(StorageNodePod.SECRET_MODE)
-                        .withOptional(true)
-                        .addNewItem(bundle.key(), null, CaBundleReference.DEFAULT_KEY)
-                        .endConfigMap()
-                        .build(),
-                CAS,
-                true);
     }
 }

@@ -135,12 +135,22 @@ final class PoolServices {
         return List.of(all).subList(0, tls.mounted() ? all.length : all.length - 1);
     }
 
+    /** A mesh must not parse TLS, nor the protocols that are not HTTP. */
+    private static String appProtocol(int port) {
+        return switch (port) {
+            case Ports.API, Ports.ADMIN, Ports.LAMBDA_SERVICE -> "http";
+            case Ports.API_TLS, Ports.ADMIN_TLS -> "https";
+            default -> "tcp";
+        };
+    }
+
     private static ServicePort port(String name, int number) {
         return new ServicePortBuilder()
                 .withName(name)
                 .withPort(number)
                 .withTargetPort(new IntOrString(name))
                 .withProtocol("TCP")
+                .withAppProtocol(appProtocol(number))
                 .build();
     }
 }

@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
 import dev.tepui.operator.naming.ZoneSelectors;
@@ -49,8 +50,6 @@ final class StorageNodePod {
     private static final String ACCESS_DIRECTORY = "/etc/tepui/access";
     private static final String ADMIN_PORT = "admin";
     private static final String TMP_VOLUME = "tmp";
-    /** Unprivileged user of the image. */
-    private static final long USER = 65532L;
     /** The time to transfer leadership, be removed from all endpoints, and complete the requests in flight. */
     private static final long GRACE_PERIOD_SECONDS = 60L;
     /** Opening the data takes seconds, or minutes on a node that is starved of CPU. */
@@ -84,7 +83,7 @@ final class StorageNodePod {
                 // Service links would mix TEPUI_… variables of unrelated Services with the node's own.
                 .withEnableServiceLinks(false)
                 .withTerminationGracePeriodSeconds(GRACE_PERIOD_SECONDS)
-                .withSecurityContext(podSecurity())
+                .withSecurityContext(podSecurity(defaults.ids()))
                 .withTolerations(settings.tolerations())
                 .withImagePullSecrets(defaults.imagePullSecrets().stream()
                         .map(LocalObjectReference::new)
@@ -219,12 +218,12 @@ final class StorageNodePod {
                 .build();
     }
 
-    private static PodSecurityContext podSecurity() {
+    private static PodSecurityContext podSecurity(PodIds ids) {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
-                .withRunAsUser(USER)
-                .withRunAsGroup(USER)
-                .withFsGroup(USER)
+                .withRunAsUser(ids.user())
+                .withRunAsGroup(ids.group())
+                .withFsGroup(ids.group())
                 .withFsGroupChangePolicy("OnRootMismatch")
                 .withNewSeccompProfile()
                 .withType("RuntimeDefault")

@@ -39,6 +39,7 @@ final class StorageNodeStatefulSet {
         boolean hibernated = Member.areHibernated(pool);
         PodTemplateSpec own = StorageNodePod.template(pool, zone, settings, defaults);
         own = ObjectStoreAccess.mount(pool, own);
+        own = EgressSettings.mount(pool, defaults, own);
         own = EncryptionKeys.mount(pool, own);
         own = RegionResources.mount(pool, own);
         own = settings.tls().mount(pool, defaults, own);

@@ -13,10 +13,16 @@ import java.util.function.Function;
 final class PoolGauge {
     private final MultiGauge gauge;
     private final Function<StoragePool, Optional<Long>> measure;
+    private final Function<StoragePool, Tags> labels;
     private volatile Map<Tags, Long> values = Map.of();
 
     /** @param measure returns nothing for a pool that has no series */
     PoolGauge(MultiGauge gauge, Function<StoragePool, Optional<Long>> measure) {
+        this(gauge, measure, pool -> Tags.empty());
+    }
+
+    PoolGauge(MultiGauge gauge, Function<StoragePool, Optional<Long>> measure, Function<StoragePool, Tags> labels) {
+        this.labels = labels;
         this.gauge = gauge;
         this.measure = measure;
     }
@@ -24,7 +30,8 @@ final class PoolGauge {
     /** Adds and removes series. Existing series stay registered, so no scrape misses them. */
     synchronized void refresh(List<StoragePool> pools) {
         Map<Tags, Long> next = new HashMap<>();
-        pools.forEach(pool -> measure.apply(pool).ifPresent(value -> next.put(tags(pool), value)));
+        pools.forEach(pool ->
+                measure.apply(pool).ifPresent(value -> next.put(tags(pool).and(labels.apply(pool)), value)));
         values = next;
         gauge.register(next.keySet().stream()
                 .<MultiGauge.Row<?>>map(

@@ -9,12 +9,15 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -79,11 +82,42 @@ public final class ResourceMetrics {
                         .filter(change -> change.phase() != Phase.Pending)
                         .map(PoolMembership::lastProgressTime)
                         .map(time -> Instant.parse(time).getEpochSecond()));
+        List<PoolGauge> gauges =
+                Stream.concat(Stream.of(ready, progress), protection(registry)).toList();
         return () -> {
             List<StoragePool> all = pools.get().toList();
-            ready.refresh(all);
-            progress.refresh(all);
+            gauges.forEach(gauge -> gauge.refresh(all));
         };
+    }
+
+    private static Stream<PoolGauge> protection(MeterRegistry registry) {
+        return Stream.of(
+                new PoolGauge(
+                        MultiGauge.builder("tepui.operator.pool.copies")
+                                .description("The number of zones, and so of copies, of a pool that has bootstrapped.")
+                                .register(registry),
+                        pool -> PoolShape.recorded(pool)
+                                .map(PoolMembership::zones)
+                                .map(zones -> (long) zones.size())),
+                new PoolGauge(
+                        MultiGauge.builder("tepui.operator.pool.object.store.configured")
+                                .description("1 if a pool that has bootstrapped has an object store, otherwise 0.")
+                                .register(registry),
+                        pool -> Optional.ofNullable(pool.getSpec())
+                                .filter(any -> Member.areBootstrapped(pool))
+                                .map(spec -> spec.getObjectStore() == null ? 0L : 1L)),
+                new PoolGauge(
+                        MultiGauge.builder("tepui.operator.pool.growth.blocked")
+                                .description("1 while a pool has the condition GrowthBlocked, with its reason.")
+                                .register(registry),
+                        pool -> growthBlocked(pool).map(any -> 1L),
+                        pool -> Tags.of(
+                                "reason",
+                                growthBlocked(pool).map(Condition::getReason).orElse(""))));
+    }
+
+    private static Optional<Condition> growthBlocked(StoragePool pool) {
+        return Conditions.find(conditions(pool), ConditionType.GROWTH_BLOCKED);
     }
 
     private static long count(Stream<? extends HasMetadata> resources, String ready) {

@@ -42,6 +42,12 @@ public final class Annotations {
     /** On a StoragePool: the number of copies to which a change may reduce the data. */
     public static final String CONFIRM_COPIES = "tepui.dev/confirm-copies";
 
+    /** On a self-managed StoragePool: autoscaling continues from this number of cells, although a user has set it. */
+    public static final String AUTOSCALE_FROM = "tepui.dev/autoscale-from";
+
+    /** On a StoragePool, by the operator: when it next tries to add zones, and why the last attempt failed. */
+    public static final String ZONES_POSTPONED = "tepui.dev/zones-postponed";
+
     /** On a StoragePool: each new value, usually a timestamp, requests a verification of all data. */
     public static final String VERIFICATION_REQUESTED_AT = "tepui.dev/verification-requested-at";
 
@@ -185,6 +191,14 @@ public final class Annotations {
     /** Whether {@link #CONFIRM_COPIES} is exactly this number, so that an old confirmation allows no other change. */
     public static boolean confirmsCopies(HasMetadata resource, int copies) {
         return Integer.toString(copies).equals(all(resource).get(CONFIRM_COPIES));
+    }
+
+    public static boolean autoscalesFrom(HasMetadata resource, int cells) {
+        return Integer.toString(cells).equals(all(resource).get(AUTOSCALE_FROM));
+    }
+
+    public static Optional<String> zonesPostponed(HasMetadata resource) {
+        return Optional.ofNullable(all(resource).get(ZONES_POSTPONED));
     }
 
     /** Whether the deletion policy keeps the underlying object when the resource is deleted. */

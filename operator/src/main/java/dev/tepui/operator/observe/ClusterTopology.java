@@ -3,6 +3,7 @@ package dev.tepui.operator.observe;
 import dev.tepui.operator.naming.Labels;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Taint;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,23 @@ public record ClusterTopology(List<String> zones, int nodes) {
                 .distinct()
                 .toList();
         return new ClusterTopology(zones, nodes.size());
+    }
+
+    /** Only the nodes that accept pods, and have been ready since a time. */
+    static ClusterTopology ofReadySince(Instant time, List<Node> all) {
+        return of(all.stream()
+                .filter(node -> use(node) == Availability.TAKES_PODS && isReadySince(time, node))
+                .toList());
+    }
+
+    private static boolean isReadySince(Instant time, Node node) {
+        return node.getStatus() != null
+                && node.getStatus().getConditions().stream()
+                        .anyMatch(condition -> "Ready".equals(condition.getType())
+                                && "True".equals(condition.getStatus())
+                                && (condition.getLastTransitionTime() == null
+                                        || !Instant.parse(condition.getLastTransitionTime())
+                                                .isAfter(time)));
     }
 
     private static String zone(Node node) {

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.List;
@@ -116,6 +117,21 @@ public record DataVolume(String object, String zone, int cell, boolean released,
         boolean filled =
                 claim.getSpec().getDataSource() != null || claim.getSpec().getDataSourceRef() != null;
         return pending && !filled && (volume == null || volume.isEmpty());
+    }
+
+    /** Empty until the PVC is bound. */
+    public static Optional<Quantity> capacityOf(PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getStatus())
+                .map(status -> status.getCapacity())
+                .map(sizes -> sizes.get("storage"));
+    }
+
+    static boolean isExpanding(PersistentVolumeClaim claim) {
+        return capacityOf(claim)
+                .filter(size -> size.compareTo(
+                                claim.getSpec().getResources().getRequests().get("storage"))
+                        < 0)
+                .isPresent();
     }
 
     /** A StatefulSet labels its PVCs. A PVC without labels may have been restored from a snapshot by hand. */

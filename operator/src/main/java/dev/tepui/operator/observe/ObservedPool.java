@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  *     nodes
  * @param volumes the other volumes
  * @param loads the pool's recent load samples, oldest first; empty without autoscaling
+ * @param growth the room for a self-managed pool
  */
 public record ObservedPool(
         StoragePool pool,
@@ -46,7 +47,8 @@ public record ObservedPool(
         List<LostVolume> lostVolumes,
         Map<String, MemberPod> pods,
         PoolVolumes volumes,
-        List<PoolLoad> loads) {
+        List<PoolLoad> loads,
+        ObservedGrowth growth) {
     /** Creates the state of a pool without autoscaling. */
     public ObservedPool(
             StoragePool pool,
@@ -67,7 +69,8 @@ public record ObservedPool(
                 lostVolumes,
                 pods,
                 PoolVolumes.NONE,
-                List.of());
+                List.of(),
+                ObservedGrowth.NONE);
     }
 
     /** Sentences that explain why members are not running or are about to stop, according to Kubernetes. */
@@ -88,8 +91,8 @@ public record ObservedPool(
                         .map(PoolRecord::membership));
     }
 
-    /** Returns a copy with the given load samples. */
-    ObservedPool with(List<PoolLoad> lately) {
+    /** Returns a copy with what autoscaling needs. */
+    public ObservedPool with(List<PoolLoad> lately, ObservedGrowth room) {
         return new ObservedPool(
                 pool,
                 statefulSets,
@@ -100,7 +103,8 @@ public record ObservedPool(
                 lostVolumes,
                 pods,
                 volumes,
-                List.copyOf(lately));
+                List.copyOf(lately),
+                room);
     }
 
     /** The statuses of the members that responded. */
@@ -227,6 +231,24 @@ public record ObservedPool(
                         Stream.ofNullable(placed.change()).map(NodeStatus.MemberChange::former)))
                 .flatMap(list -> Member.hostsIn(list).stream())
                 .collect(Collectors.toSet());
+    }
+
+    /** The number of cells in the placement; empty while it is unknown. */
+    public Optional<Integer> placedCells() {
+        return placement()
+                .map(NodeStatus.Placement::members)
+                .map(list -> Member.hostsIn(list).size() / Member.zonesIn(list).size());
+    }
+
+    /** Whether the spec has a cell whose members have not all started. */
+    public boolean lacksCells() {
+        int wanted = pool.getSpec().getCells();
+        return placedCells()
+                .filter(placed -> placed < wanted
+                        && Member.of(pool, wanted).stream()
+                                .anyMatch(member -> member.cell() >= placed
+                                        && !respondingHosts().contains(member.host())))
+                .isPresent();
     }
 
     /** Whether a member runs outside the known placement, so that no group depends on it. */

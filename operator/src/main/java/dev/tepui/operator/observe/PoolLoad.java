@@ -4,14 +4,17 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.NodeStatus.Load;
 import dev.tepui.admin.NodeStatus.Place;
 import dev.tepui.admin.NodeStatus.Placement;
+import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One sample of a pool's load.
@@ -26,6 +29,8 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
 
     private static final double READS_PER_CPU = 4_300;
 
+    private static final double BUSY_SHARE = 0.5;
+
     /**
      * The utilization of the pool's capacity, where 1 is full.
      *
@@ -33,38 +38,63 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
      * @param units the consumed units, relative to the members' estimated capacity; null without an estimate
      * @param provisioned the provisioned units of all tables, relative to the same capacity; null if the members do not
      *     report them
-     * @param disks the volume utilization in the fullest zone
+     * @param disks the volume utilization in the fullest zone; null for a self-managed pool
+     * @param data the {@linkplain MemberRoom#dataShare data} of a self-managed pool in its fullest zone; otherwise null
      * @param refusals whether a member has rejected requests because of overload
      */
-    public record Shares(double processors, Double units, Double provisioned, double disks, boolean refusals) {}
+    public record Shares(
+            double processors, Double units, Double provisioned, Double disks, Double data, boolean refusals) {}
 
-    /** Takes a sample from the members' responses. */
+    /** Takes a sample from the members' responses. A self-managed pool omits new members, which may never start. */
     public static PoolLoad of(ObservedPool observed, Instant now) {
-        int cells = Member.cells(observed.pool());
-        List<NodeStatus> members = observed.statuses();
-        boolean reported =
-                observed.allResponded() && members.stream().allMatch(member -> member.ready() && member.load() != null);
+        boolean isSelfManaged = PoolAutoscaling.isSelfManaged(observed.pool());
+        int cells = observed.placedCells().filter(any -> isSelfManaged).orElse(Member.cells(observed.pool()));
+        Map<String, NodeStatus> responses = observed.statusesByHost();
+        List<NodeStatus> members = observed.members().keySet().stream()
+                .filter(host -> !isSelfManaged || !observed.isUnplaced(host))
+                .map(responses::get)
+                .toList();
+        boolean reported = !members.isEmpty()
+                && members.stream().allMatch(member -> member != null && member.ready() && member.load() != null);
         boolean moving = PoolShape.of(observed.pool()).isChanging()
                 || observed.placement()
                         .filter(placement -> isMoving(placement, cells))
                         .isPresent();
-        return new PoolLoad(now, cells, moving, reported ? shares(members) : null);
+        return new PoolLoad(now, cells, moving, reported ? shares(observed, members, isSelfManaged) : null);
+    }
+
+    /** Whether a signal other than the data may be about to need more cells. */
+    boolean isBusy() {
+        return shares != null
+                && (shares.refusals()
+                        || Stream.of(shares.processors(), shares.units(), shares.provisioned())
+                                .anyMatch(share -> share != null && share > BUSY_SHARE));
     }
 
     private static boolean isMoving(Placement placement, int cells) {
         return placement.cells() != cells || placement.groups().stream().anyMatch(Place::isMoving);
     }
 
-    private static Shares shares(List<NodeStatus> members) {
+    private static Shares shares(ObservedPool observed, List<NodeStatus> members, boolean isSelfManaged) {
         List<Load> loads = members.stream().map(NodeStatus::load).toList();
         double reads = ceiling(loads, Load::readUnitsCeiling);
         double writes = ceiling(loads, Load::writeUnitsCeiling);
         double units = sum(loads, Load::readUnitsPerSecond) / reads + sum(loads, Load::writeUnitsPerSecond) / writes;
         return new Shares(
-                inTheBusiestZone(members, load -> load.processorShare() * load.processors(), Load::processors),
+                inTheBusiestZone(
+                        members,
+                        member -> member.load().processorShare() * member.load().processors(),
+                        member -> isSelfManaged
+                                ? new MemberRoom(observed, member).cpus()
+                                : member.load().processors()),
                 Double.isInfinite(reads) && Double.isInfinite(writes) ? null : units,
                 provisioned(members.getFirst().provisioned(), loads, reads, writes),
-                inTheBusiestZone(members, Load::diskShare, load -> 1),
+                isSelfManaged
+                        ? null
+                        : inTheBusiestZone(members, member -> member.load().diskShare(), member -> 1),
+                isSelfManaged
+                        ? inTheBusiestZone(members, member -> new MemberRoom(observed, member).dataShare(), member -> 1)
+                        : null,
                 loads.stream().anyMatch(load -> load.refused() > 0));
     }
 
@@ -85,19 +115,15 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
     }
 
     private static double inTheBusiestZone(
-            List<NodeStatus> members, ToDoubleFunction<Load> used, ToDoubleFunction<Load> available) {
-        return members.stream()
-                .collect(Collectors.groupingBy(
-                        NodeStatus::zone, Collectors.mapping(NodeStatus::load, Collectors.toList())))
-                .values()
-                .stream()
+            List<NodeStatus> members, ToDoubleFunction<NodeStatus> used, ToDoubleFunction<NodeStatus> available) {
+        return members.stream().collect(Collectors.groupingBy(NodeStatus::zone)).values().stream()
                 .mapToDouble(zone -> sum(zone, used) / sum(zone, available))
                 .max()
                 .orElse(0);
     }
 
-    private static double sum(List<Load> loads, ToDoubleFunction<Load> of) {
-        return loads.stream().mapToDouble(of).sum();
+    private static <T> double sum(List<T> all, ToDoubleFunction<T> of) {
+        return all.stream().mapToDouble(of).sum();
     }
 
     /** The total capacity of all members, using the average for those without an estimate. Infinite if none has one. */

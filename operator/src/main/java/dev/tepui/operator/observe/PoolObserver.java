@@ -55,6 +55,7 @@ public final class PoolObserver {
     private final Debouncer unserved;
 
     private final PoolLoads loads;
+    private final Clock clock;
 
     public PoolObserver(NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, Clock clock) {
         this.nodes = nodes;
@@ -62,6 +63,7 @@ public final class PoolObserver {
         this.claims = claims;
         this.unserved = new Debouncer(clock);
         this.loads = new PoolLoads(clock);
+        this.clock = clock;
     }
 
     /** Called once, by the reconciler that owns the informer of the operator's Secrets. */
@@ -98,9 +100,23 @@ public final class PoolObserver {
         Map<String, MemberPod> known = new LinkedHashMap<>();
         pods.values().forEach(pod -> known.put(pod.getMetadata().getName(), MemberPod.of(pod)));
         known.putAll(formerPods(pool, statefulSets, volumes, context.getClient()));
-        ObservedPool observed =
-                new ObservedPool(pool, statefulSets, claims, budget, access, members, lost, known, volumes, List.of());
-        return pool.getSpec().getAutoscaling() == null ? observed : observed.with(loads.of(observed));
+        ObservedPool observed = new ObservedPool(
+                pool,
+                statefulSets,
+                claims,
+                budget,
+                access,
+                members,
+                lost,
+                known,
+                volumes,
+                List.of(),
+                ObservedGrowth.NONE);
+        if (pool.getSpec().getAutoscaling() == null) {
+            return observed;
+        }
+        List<PoolLoad> lately = loads.of(observed);
+        return observed.with(lately, ObservedGrowth.of(observed, lately, context.getClient(), clock.instant()));
     }
 
     /** Reads the Kubernetes API, so outside a change it reads only pods that may have a problem or share a node. */

@@ -3,6 +3,7 @@ package dev.tepui.operator.plan;
 import dev.tepui.admin.NodeStatus.Place;
 import dev.tepui.admin.NodeStatus.Placement;
 import dev.tepui.admin.PoolMembers;
+import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.volume.VolumeLabels;
@@ -48,7 +49,8 @@ import java.util.stream.IntStream;
  */
 public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int groupsLeft, Set<String> known) {
 
-    static CellScalingPlan decide(ObservedPool observed, BootstrapPlan formation) {
+    /** @param mayRestart whether a maintenance window allows restarts now */
+    static CellScalingPlan decide(ObservedPool observed, BootstrapPlan formation, boolean mayRestart) {
         StoragePool pool = observed.pool();
         int wanted = pool.getSpec().getCells();
         int running = Member.cells(pool);
@@ -68,10 +70,25 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
         if (placement.change() != null || PoolShape.of(pool).isChanging()) {
             return new CellScalingPlan(members, Optional.empty(), 0, hosts);
         }
-        int goal = isChangeRequested(pool) ? Math.min(wanted, members) : wanted;
+        int goal = isChangeRequested(pool) || yieldsRoom(observed, members, mayRestart)
+                ? Math.min(wanted, members)
+                : wanted;
         int left = groupsLeft(placement, Math.min(goal, members));
         return new CellScalingPlan(
                 Math.max(goal, members), membersUpdate(observed, placement, members, goal), left, hosts);
+    }
+
+    /**
+     * A self-managed pool stops new members that cannot start while a present one is down or has to restart. They would
+     * hold up the rollout, and could take the node or the quota that the member needs to return.
+     */
+    private static boolean yieldsRoom(ObservedPool observed, int placedCells, boolean mayRestart) {
+        ChangeSafety safety = new ChangeSafety(observed);
+        return PoolAutoscaling.isSelfManaged(observed.pool())
+                && observed.lacksCells()
+                && (mayRestart && safety.hasUnfinishedRollout()
+                        || Member.of(observed.pool(), placedCells).stream()
+                                .anyMatch(member -> !safety.hasStarted(member)));
     }
 
     private static boolean isChangeRequested(StoragePool pool) {

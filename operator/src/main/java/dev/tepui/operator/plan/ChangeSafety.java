@@ -75,6 +75,12 @@ record ChangeSafety(ObservedPool observed) {
         return rollout.isReleased(member.cell()) || !rollout.isObserved() && member.cell() >= rollout.partition();
     }
 
+    /** Unlike {@link #hasPendingRestarts}, it does not hold merely because a controller has yet to see a write. */
+    boolean hasUnfinishedRollout() {
+        return observed.statefulSets().values().stream()
+                .anyMatch(zone -> ZoneRollout.asFound(zone).isUnfinished());
+    }
+
     /** Whether pods have yet to get their StatefulSet's template. */
     boolean hasPendingRestarts() {
         return observed.statefulSets().values().stream()

@@ -4,11 +4,13 @@ import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.desired.SpecField;
+import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,27 +40,102 @@ public record DesiredCells(int cells, String reason) {
 
     private static final int COOLDOWN_MINUTES = 5;
 
+    /** Longer than a node autoscaler needs, so that a brief drop of the load does not waste its node. */
+    private static final Duration WITHDRAW_AFTER = Duration.ofMinutes(15);
+
     /**
-     * Returns the new number of cells; empty if it should not change.
-     *
+     * Returns the new number of cells of a pool that is neither changing nor scaling; empty if it should not change.
+     */
+    static Optional<DesiredCells> of(ObservedPool observed, boolean volumesGrow) {
+        PoolAutoscaling bounds = observed.pool().getSpec().getAutoscaling();
+        return of(observed.loads(), bounds, volumesGrow, cellsForNodes(observed));
+    }
+
+    /**
      * @param loads the pool's recent load samples, oldest first
      * @param volumesGrow whether full volumes are expanded automatically
+     * @param cellsForNodes the most cells that bring more CPUs
      */
-    static Optional<DesiredCells> of(List<PoolLoad> loads, PoolAutoscaling bounds, boolean volumesGrow) {
-        if (loads.isEmpty() || cooldownEnd(loads).isPresent()) {
+    static Optional<DesiredCells> of(
+            List<PoolLoad> loads, PoolAutoscaling bounds, boolean volumesGrow, int cellsForNodes) {
+        if (loads.isEmpty()) {
             return Optional.empty();
         }
         int present = loads.getLast().cells();
-        List<SignalHistory> signals = Arrays.stream(LoadSignal.values())
-                .map(signal -> new SignalHistory(signal, loads))
-                .toList();
+        int most = Math.min(2 * present, bounds.maxCells());
+        List<SignalHistory> signals = histories(loads, bounds);
+        Optional<DesiredCells> forData = more(signals.stream()
+                        .filter(history -> history.signal() == LoadSignal.DATA_SIZE)
+                        .toList())
+                .flatMap(needed -> needed.within(present, most));
+        if (forData.isPresent() || cooldownEnd(loads).isPresent()) {
+            return forData;
+        }
         return more(signals.stream()
                         .filter(history -> scalesOut(history.signal(), volumesGrow))
                         .toList())
-                .map(needed -> new DesiredCells(
-                        Math.min(needed.cells(), Math.min(2 * present, bounds.maxCells())), needed.reason()))
-                .filter(wanted -> wanted.cells() > present)
+                .flatMap(needed -> needed.within(present, Math.min(most, cellsForNodes)))
                 .or(() -> fewer(present, signals, bounds));
+    }
+
+    private Optional<DesiredCells> within(int present, int most) {
+        return Optional.of(new DesiredCells(Math.min(cells, most), reason)).filter(wanted -> wanted.cells() > present);
+    }
+
+    private static List<SignalHistory> histories(List<PoolLoad> loads, PoolAutoscaling bounds) {
+        return LoadSignal.of(bounds).stream()
+                .map(signal -> new SignalHistory(signal, loads))
+                .toList();
+    }
+
+    /** Members without a CPU limit can already use all of their nodes, so more members on them would only cost. */
+    private static int cellsForNodes(ObservedPool observed) {
+        boolean hasLimit = observed.pool().getSpec().getResources().getLimits().containsKey("cpu");
+        return observed.growth()
+                .steadyNodes()
+                .filter(any -> !hasLimit)
+                .map(cluster ->
+                        cluster.nodes() / PoolShape.of(observed.pool()).zones().size())
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    /** Withdraws the cells of a self-managed pool that have not started, when no signal has needed them for a while. */
+    static Optional<DesiredCells> withdrawn(ObservedPool observed) {
+        PoolAutoscaling bounds = observed.pool().getSpec().getAutoscaling();
+        List<PoolLoad> loads = observed.loads();
+        int cells = Math.max(loads.getLast().cells(), bounds.minCells());
+        boolean isUnneeded = observed.lacksCells()
+                && cells < observed.pool().getSpec().getCells()
+                && histories(loads, bounds).stream().allMatch(history -> history.wasNeverAboveFor(WITHDRAW_AFTER));
+        return isUnneeded
+                ? Optional.of(new DesiredCells(cells, "the new members have not started, and are no longer needed"))
+                : Optional.empty();
+    }
+
+    /** Explains why a self-managed pool does not add the cell that it needs now. */
+    public static Optional<String> limitReached(ObservedPool observed) {
+        StoragePool pool = observed.pool();
+        PoolAutoscaling bounds = pool.getSpec().getAutoscaling();
+        int present = pool.getSpec().getCells();
+        if (observed.loads().isEmpty() || observed.loads().getLast().cells() != present) {
+            return Optional.empty();
+        }
+        List<SignalHistory> due = histories(observed.loads(), bounds).stream()
+                .filter(SignalHistory::isScaleOutDue)
+                .toList();
+        boolean isForData = due.stream().anyMatch(history -> history.signal() == LoadSignal.DATA_SIZE);
+        Optional<String> remedy = Optional.empty();
+        if (appliedBy(pool).isPresent()) {
+            remedy = Optional.of("Raise spec.cells, which autoscaling may not change.");
+        } else if (present >= bounds.maxCells()) {
+            remedy = Optional.of("Raise spec.autoscaling.maxCells.");
+        } else if (!isForData && present >= cellsForNodes(observed)) {
+            remedy = Optional.of("Add nodes, because more members on these nodes would get no more CPU.");
+        }
+        // The text has no measurement, which would cause a write in each reconciliation.
+        return remedy.filter(any -> !due.isEmpty())
+                .map(text -> "The signal " + due.getFirst().signal().statusName() + " needs more than " + present
+                        + " cells. " + text);
     }
 
     /** Whether a signal can add cells. Volumes that can expand automatically need no further cell. */
@@ -96,9 +173,29 @@ public record DesiredCells(int cells, String reason) {
         return cells == reported ? Optional.empty() : Optional.of(new DesiredCells(cells, reason));
     }
 
-    /** The manager that applies {@code spec.cells}, if any. It would revert a change, so autoscaling makes none. */
+    /**
+     * The manager whose {@code spec.cells} takes precedence, if any. One that applies the field would revert a change.
+     * A self-managed pool also keeps what a user or another autoscaler has written.
+     */
     public static Optional<String> appliedBy(StoragePool pool) {
-        return FieldOwners.of(pool, CELLS);
+        return FieldOwners.of(pool, CELLS).or(() -> scaledBy(pool));
+    }
+
+    /** A client that writes a whole resource also writes the default of an omitted field. */
+    public static Optional<String> scaledBy(StoragePool pool) {
+        int cells = pool.getSpec().getCells();
+        return !PoolAutoscaling.isSelfManaged(pool) || Annotations.autoscalesFrom(pool, cells)
+                ? Optional.empty()
+                : FieldOwners.editors(pool, CELLS)
+                        .filter(entry -> !MANAGER.equals(entry.getManager()))
+                        .filter(entry -> "scale".equals(entry.getSubresource())
+                                || cells != DEFAULT_CELLS
+                                        && cells
+                                                != pool.getSpec()
+                                                        .getAutoscaling()
+                                                        .minCells())
+                        .map(entry -> entry.getManager())
+                        .findFirst();
     }
 
     private static boolean isAutoscalingActive(StoragePool pool) {

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the field manager that applies a field of a resource. A manager that applies a manifest, server-side or
@@ -47,9 +48,14 @@ public final class FieldOwners {
      * write whole resources, in which an omitted field gets its default.
      */
     static boolean isChosen(HasMetadata resource, SpecField field, String manager) {
+        return editors(resource, field)
+                .anyMatch(entry -> manager.equals(entry.getManager()) || "scale".equals(entry.getSubresource()));
+    }
+
+    /** The entries that have last written the field, other than by applying it. */
+    static Stream<ManagedFieldsEntry> editors(HasMetadata resource, SpecField field) {
         return resource.getMetadata().getManagedFields().stream()
-                .filter(entry -> manager.equals(entry.getManager()) || "scale".equals(entry.getSubresource()))
-                .anyMatch(entry -> isInFields(entry, field));
+                .filter(entry -> !"Apply".equals(entry.getOperation()) && isInFields(entry, field));
     }
 
     /** The entries for the object itself, excluding subresources such as the status. */

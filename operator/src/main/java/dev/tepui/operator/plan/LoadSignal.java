@@ -1,8 +1,11 @@
 package dev.tepui.operator.plan;
 
+import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.operator.observe.PoolLoad;
 import dev.tepui.operator.observe.PoolLoad.Shares;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -21,6 +24,8 @@ public enum LoadSignal {
             0.8,
             "tables have provisioned %d %% of the members' throughput capacity"),
     VOLUME_USAGE("VolumeUsage", Shares::disks, 0.8, 0.6, "the fullest volumes were %d %% full"),
+    /** Takes the place of the volume usage in a self-managed pool. It has no delay, because writes may soon fail. */
+    DATA_SIZE("DataSize", Shares::data, 1, 0.8, "the data took %d %% of what the cells should hold"),
     /** The value is 1 while overloaded members reject requests, and otherwise 0. */
     THROTTLING("Throttling", shares -> shares.refusals() ? 1.0 : 0.0, 0, 1, "overloaded members throttled requests");
 
@@ -53,6 +58,12 @@ public enum LoadSignal {
         this.reason = reason;
     }
 
+    /** The signals that a pool follows. */
+    public static List<LoadSignal> of(PoolAutoscaling settings) {
+        LoadSignal unused = Boolean.TRUE.equals(settings.selfManaged()) ? VOLUME_USAGE : DATA_SIZE;
+        return Arrays.stream(values()).filter(signal -> signal != unused).toList();
+    }
+
     /** The name in {@code status.autoscaling.signals}. */
     public String statusName() {
         return statusName;
@@ -60,7 +71,11 @@ public enum LoadSignal {
 
     /** How long the signal must exceed its threshold before the pool scales out. */
     public Duration scaleOutAfter() {
-        return this == THROTTLING ? URGENT_SCALE_OUT_AFTER : SCALE_OUT_AFTER;
+        return switch (this) {
+            case DATA_SIZE -> Duration.ZERO;
+            case THROTTLING -> URGENT_SCALE_OUT_AFTER;
+            default -> SCALE_OUT_AFTER;
+        };
     }
 
     /** The utilization above which more cells are needed. */

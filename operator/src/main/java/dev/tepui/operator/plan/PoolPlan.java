@@ -5,6 +5,7 @@ import dev.tepui.admin.Quotas;
 import dev.tepui.admin.SweepSettings;
 import dev.tepui.crd.v1alpha1.CapacityQuota;
 import dev.tepui.crd.v1alpha1.MaintenanceWindow;
+import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.PoolQuotas;
 import dev.tepui.crd.v1alpha1.PoolTimeToLive;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
@@ -52,6 +53,7 @@ import java.util.stream.Collectors;
  * @param change the plan for other zones and for the replacement of members
  * @param marks the labels to write to volumes, before anything else
  * @param cells a new, load-based number of cells for the spec; empty if it is unchanged
+ * @param zones the edit with which a pool of one member gains zones
  */
 public record PoolPlan(
         Optional<Secret> newAdminSecret,
@@ -72,7 +74,8 @@ public record PoolPlan(
         CellScalingPlan scaling,
         MemberChangePlan change,
         List<VolumeMark> marks,
-        Optional<DesiredCells> cells) {
+        Optional<DesiredCells> cells,
+        Optional<ZoneGrowth> zones) {
     private static final PoolQuotas NO_QUOTAS = new PoolQuotas(null, null);
 
     /** @param lostVolumeAfter how long a member waits for a lost volume before it gets a new one */
@@ -83,7 +86,7 @@ public record PoolPlan(
         boolean open =
                 MaintenanceWindows.isOpen(windows, now) || !outages.stopped().isEmpty();
         BootstrapPlan formation = BootstrapPlan.decide(observed);
-        CellScalingPlan scaling = CellScalingPlan.decide(observed, formation);
+        CellScalingPlan scaling = CellScalingPlan.decide(observed, formation, open);
         MemberStates members = MemberStates.of(observed, formation, scaling, outages);
         VolumeSizePlan volumes = VolumeSizePlan.decide(observed);
         MemberChangePlan change = new MemberChangePlanner(observed, scaling, volumes.size(), now).decide(formation);
@@ -115,8 +118,8 @@ public record PoolPlan(
         boolean superfluousBudget = desired.disruptionBudget().isEmpty() && observed.disruptionBudgetExists();
         boolean settled = !change.isInProgress()
                 && !PoolShape.of(observed.pool()).isChanging()
-                && scaling.isDone(observed.pool())
-                && volumes.expanding().isEmpty();
+                && scaling.isDone(observed.pool());
+        Optional<DesiredCells> cells = cells(observed, volumes, settled);
         Optional<Secret> secret = observed.access().isPresent() ? Optional.empty() : Optional.of(desired.adminSecret());
         return new PoolPlan(
                 secret,
@@ -137,18 +140,22 @@ public record PoolPlan(
                 scaling,
                 change,
                 formation instanceof BootstrapPlan.Formed ? VolumeMark.find(observed, change, now) : List.of(),
-                settled ? cells(observed, volumes) : Optional.empty());
+                cells,
+                ZoneGrowth.decide(observed, settled && cells.isEmpty(), now));
     }
 
-    private static Optional<DesiredCells> cells(ObservedPool observed, VolumeSizePlan volumes) {
+    /** A self-managed pool does not wait for an expansion, which may never finish. */
+    private static Optional<DesiredCells> cells(ObservedPool observed, VolumeSizePlan volumes, boolean isSettled) {
         StoragePoolSpec spec = observed.pool().getSpec();
-        return spec.getAutoscaling() == null
-                        || DesiredCells.appliedBy(observed.pool()).isPresent()
-                ? Optional.empty()
-                : DesiredCells.of(
-                        observed.loads(),
-                        spec.getAutoscaling(),
-                        volumes.canGrow(spec.getStorage().growth()));
+        boolean isSelfManaged = PoolAutoscaling.isSelfManaged(observed.pool());
+        if (observed.loads().isEmpty()
+                || DesiredCells.appliedBy(observed.pool()).isPresent()) {
+            return Optional.empty();
+        }
+        if (isSettled && (isSelfManaged || volumes.expanding().isEmpty())) {
+            return DesiredCells.of(observed, volumes.canGrow(spec.getStorage().growth()));
+        }
+        return isSelfManaged ? DesiredCells.withdrawn(observed) : Optional.empty();
     }
 
     /**

@@ -47,6 +47,8 @@ public record RememberedAccess(String uid, PoolObjectStore objectStore, Secret s
         return objectStore != null
                 && other != null
                 && Objects.equals(objectStore.s3(), other.s3())
+                && Objects.equals(objectStore.azure(), other.azure())
+                && Objects.equals(objectStore.gcs(), other.gcs())
                 && Objects.equals(objectStore.volumeClaim(), other.volumeClaim());
     }
 }

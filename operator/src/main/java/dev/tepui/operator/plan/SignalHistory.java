@@ -73,6 +73,13 @@ public record SignalHistory(LoadSignal signal, List<PoolLoad> loads) {
         return !since.plus(duration).isAfter(loads.getLast().at());
     }
 
+    /** Whether all samples of the last period are known, and none is above the threshold. */
+    boolean wasNeverAboveFor(Duration period) {
+        return timerStart(value -> value <= signal.scaleOutThreshold(), value -> false)
+                .filter(since -> hasLasted(since, period))
+                .isPresent();
+    }
+
     /** Whether the scale-out timer has expired. */
     boolean isScaleOutDue() {
         return aboveSince()

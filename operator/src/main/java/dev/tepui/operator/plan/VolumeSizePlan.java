@@ -1,8 +1,11 @@
 package dev.tepui.operator.plan;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.PoolStorageGrowth;
+import dev.tepui.operator.observe.DataVolume;
+import dev.tepui.operator.observe.MemberRoom;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -71,7 +74,10 @@ public record VolumeSizePlan(
         boolean grows = growth != null
                 && settled
                 && isLess(largest, growth.limit())
-                && observed.statuses().stream().anyMatch(node -> isFull(node.disk(), growth.atUsedPercent()));
+                && observed.statuses().stream()
+                        .filter(node -> !PoolAutoscaling.isSelfManaged(observed.pool())
+                                || !new MemberRoom(observed, node).sharesDisk())
+                        .anyMatch(node -> isFull(node.disk(), growth.atUsedPercent()));
         return grows ? next(largest, growth) : largest;
     }
 
@@ -112,9 +118,9 @@ public record VolumeSizePlan(
 
     /** Whether the volume exists and is smaller than the desired size. */
     private static boolean isExpanding(PersistentVolumeClaim claim, Quantity size) {
-        Map<String, Quantity> capacities = claim.getStatus().getCapacity();
-        Quantity capacity = capacities == null ? null : capacities.get(STORAGE);
-        return capacity != null && isLess(capacity, size);
+        return DataVolume.capacityOf(claim)
+                .filter(capacity -> isLess(capacity, size))
+                .isPresent();
     }
 
     private static Optional<String> message(PersistentVolumeClaim claim) {

@@ -146,6 +146,11 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
         return isObserved() && hasTwoRevisions();
     }
 
+    /** Whether a pod has another template, or would be recreated with one below the partition. */
+    boolean isUnfinished() {
+        return hasTwoRevisions() || updated() < statusReplicas();
+    }
+
     private boolean hasTwoRevisions() {
         return status().filter(status -> !Objects.equals(status.getCurrentRevision(), status.getUpdateRevision()))
                 .isPresent();

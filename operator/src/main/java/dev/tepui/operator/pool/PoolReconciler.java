@@ -22,6 +22,7 @@ import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.KeySecret;
 import dev.tepui.operator.observe.LeadershipTransfers;
+import dev.tepui.operator.observe.NamespaceIds;
 import dev.tepui.operator.observe.ObservedBootstrap;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolObserver;
@@ -179,7 +180,9 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         ObservedPool observed = observer.observe(pool, context);
         DesiredTls tls = certificates.apply(observed, context);
         List<String> missing = KeySecret.problems(pool, observed.statefulSets().values(), context.getClient());
-        DesiredPool desired = DesiredPool.of(pool, settings.defaults(), tls, observed.statefulSets(), missing);
+        NodeDefaults defaults = settings.defaults()
+                .with(NamespaceIds.of(pool, observed.statefulSets().values(), context.getClient()));
+        DesiredPool desired = DesiredPool.of(pool, defaults, tls, observed.statefulSets(), missing);
         ClientAccess.Settled clients = access.settle(pool, observed.access(), observed.statuses(), context);
         if (clients.hasFunctionSinks()) {
             desired = desired.withRuntimeApi(pool);

@@ -4,6 +4,7 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.DesiredCells;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -24,6 +25,14 @@ final class AutoscalingFact {
         StoragePool pool = observed.pool();
         if (pool.getSpec().getAutoscaling() == null) {
             return Optional.empty();
+        }
+        Optional<String> editor = DesiredCells.scaledBy(pool);
+        if (editor.isPresent()) {
+            return Optional.of(Fact.isFalse(
+                    ConditionType.AUTOSCALING,
+                    ConditionReason.CELLS_APPLIED,
+                    "spec.cells was set by " + editor.get() + ". To resume autoscaling, annotate this StoragePool with "
+                            + Annotations.AUTOSCALE_FROM + "=" + pool.getSpec().getCells() + "."));
         }
         Optional<String> owner = DesiredCells.appliedBy(pool);
         if (owner.isPresent()) {

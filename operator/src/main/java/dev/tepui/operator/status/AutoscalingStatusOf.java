@@ -14,7 +14,6 @@ import dev.tepui.operator.plan.SignalHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -52,15 +51,17 @@ final class AutoscalingStatusOf {
             return null;
         }
         boolean volumesGrow = plan.volumes().canGrow(pool.getSpec().getStorage().growth());
+        Optional<String> limit =
+                PoolAutoscaling.isSelfManaged(pool) ? DesiredCells.limitReached(observed) : Optional.empty();
         return new AutoscalingStatusOf(observed.loads(), bounds, volumesGrow)
-                .compute(obstacle(pool, plan), beforeOrNull);
+                .compute(obstacle(pool, plan).or(() -> limit), beforeOrNull);
     }
 
     /** @param obstacle a reason why the pool does not scale, whatever its load */
     PoolAutoscalingStatus compute(Optional<String> obstacle, PoolAutoscalingStatus beforeOrNull) {
         List<PoolAutoscalingSignal> before =
                 beforeOrNull == null || beforeOrNull.signals() == null ? List.of() : beforeOrNull.signals();
-        List<PoolAutoscalingSignal> signals = Arrays.stream(LoadSignal.values())
+        List<PoolAutoscalingSignal> signals = LoadSignal.of(bounds).stream()
                 .map(signal -> signal(
                         new SignalHistory(signal, loads),
                         before.stream()
@@ -72,12 +73,14 @@ final class AutoscalingStatusOf {
 
     private static Optional<String> obstacle(StoragePool pool, PoolPlan plan) {
         if (DesiredCells.appliedBy(pool).isPresent()) {
-            return Optional.of("Autoscaling is inactive because a manifest sets spec.cells.");
+            return Optional.of("Autoscaling is inactive because "
+                    + (DesiredCells.scaledBy(pool).isPresent() ? "a user has set" : "a manifest sets")
+                    + " spec.cells.");
         }
         if (plan.change().isInProgress() || PoolShape.of(pool).isChanging()) {
             return Optional.of("Autoscaling waits until the change of zones or volumes has finished.");
         }
-        if (!plan.volumes().expanding().isEmpty()) {
+        if (!plan.volumes().expanding().isEmpty() && !PoolAutoscaling.isSelfManaged(pool)) {
             return Optional.of("Autoscaling waits until the volumes are expanded.");
         }
         return plan.scaling().isDone(pool) && plan.cells().isEmpty()

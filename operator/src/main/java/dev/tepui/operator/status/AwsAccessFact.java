@@ -17,12 +17,12 @@ final class AwsAccessFact {
 
     static Fact of(StoragePoolSpec spec, Collection<NodeStatus> members) {
         PoolObjectStore store = spec.getObjectStore();
-        boolean usesS3 = store != null && store.s3() != null;
+        boolean usesBuckets = store != null && store.volumeClaim() == null;
         List<String> open = new ArrayList<>();
         if (allowsAll(spec.getAllowedMigrationSources())) {
             open.add("spec.allowedMigrationSources");
         }
-        if (usesS3 && allowsAll(store.allowedLocations())) {
+        if (usesBuckets && allowsAll(store.allowedLocations())) {
             open.add("spec.objectStore.allowedLocations");
         }
         if (!open.isEmpty()) {
@@ -37,7 +37,7 @@ final class AwsAccessFact {
                         .map(NodeStatus::restrictions)
                         .allMatch(reported -> reported != null
                                 && reported.migrationSources().equals(spec.getAllowedMigrationSources())
-                                && (!usesS3 || reported.locations().equals(asFolders(store.allowedLocations()))));
+                                && (!usesBuckets || reported.locations().equals(asFolders(store.allowedLocations()))));
         return isEnforced
                 ? Fact.isTrue(
                         TYPE, ConditionReason.RESTRICTED, "All members enforce the allowed sources and locations.")

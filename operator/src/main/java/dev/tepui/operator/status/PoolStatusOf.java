@@ -93,6 +93,9 @@ public final class PoolStatusOf {
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(pool));
         status.setObservedGeneration(pool.getMetadata().getGeneration());
         List<Fact> facts = facts(observed, plan, outcome, transferLeadership);
+        new GrowthBlockedFact(observed, plan, conditionsBefore(pool), now)
+                .compute(outcome)
+                .ifPresent(facts::add);
         facts.addAll(AccessStatusOf.facts(pool, status.getAccess(), outcome.access()));
         RegionStatusOf.fact(pool, status.getRegions(), outcome.regions()).ifPresent(facts::add);
         facts.addAll(IntegrityFacts.ofPool(observed, integrity, status, now));
@@ -218,6 +221,8 @@ public final class PoolStatusOf {
                 .filter(before -> before.truth() == Fact.Truth.TRUE)
                 .orElse(found);
         facts.add(ready);
+        boolean skipsExpansion =
+                outcome.expansionRejected().isPresent() && GrowthBlockedFact.ownsRejection(observed.pool(), plan);
         if (!outcome.conflicts().isEmpty()) {
             facts.add(Fact.isTrue(
                     ConditionType.STALLED,
@@ -235,6 +240,7 @@ public final class PoolStatusOf {
                     ConditionReason.OBJECT_REFUSED,
                     "The Kubernetes API rejected objects of the pool. " + String.join("; ", outcome.refused())));
         } else if (outcome.expansionRejected().isPresent()
+                && !skipsExpansion
                 && plan.change().message().isEmpty()) {
             facts.add(Fact.isTrue(
                     ConditionType.STALLED,
@@ -249,7 +255,7 @@ public final class PoolStatusOf {
                             : Fact.isTrue(ConditionType.STALLED, ConditionReason.CHANGE_BLOCKED, message));
         } else if (!plan.heldBack().isEmpty()) {
             facts.add(Fact.isTrue(ConditionType.RECONCILING, ConditionReason.UPDATING, heldBack(observed, plan)));
-        } else if (!plan.volumes().expanding().isEmpty()) {
+        } else if (!plan.volumes().expanding().isEmpty() && !skipsExpansion) {
             facts.add(Fact.isTrue(
                     ConditionType.RECONCILING, ConditionReason.EXPANDING_VOLUMES, expanding(plan.volumes())));
         } else if (!plan.scaling().isDone(observed.pool())) {

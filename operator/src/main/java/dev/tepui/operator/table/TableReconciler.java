@@ -308,6 +308,10 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     }
 
     private Duration next(TableStatus status, ObservedTable observed, PlaceholderPlan placeholder) {
+        Instant created = Instant.parse(observed.table().getMetadata().getCreationTimestamp());
+        if (observed.pool().isEmpty() && clock.instant().isBefore(created.plus(settings.defaultPoolAfter()))) {
+            return WHILE_CHANGING;
+        }
         if (placeholder instanceof PlaceholderPlan.Remove || placeholder instanceof PlaceholderPlan.Skip) {
             return WHILE_CHANGING;
         }

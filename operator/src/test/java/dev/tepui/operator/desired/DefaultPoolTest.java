@@ -4,19 +4,80 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
+import dev.tepui.crd.v1alpha1.PoolStorageGrowth;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DefaultPoolTest {
+    private static StoragePoolSpec template(String json, List<String> zones, PoolObjectStore storeOrNull) {
+        return DefaultPool.template(
+                json,
+                new DefaultPool.Settings(zones, Optional.ofNullable(storeOrNull), Optional.empty(), Optional.empty()));
+    }
+
+    private static StoragePoolSpec selfManaged(String json, int nodes) {
+        DefaultGrowth growth = new DefaultGrowth(8, Optional.empty());
+        DefaultPool.Settings settings =
+                new DefaultPool.Settings(List.of(), Optional.empty(), Optional.of("eu-west-1"), Optional.of(growth));
+        return DefaultPool.of("shop", DefaultPool.template(json, settings), List.of(), nodes)
+                .getSpec();
+    }
+
+    @Test
+    void shouldExpandVolumesToWhatTheMemoryServes() {
+        assertThat(List.of("512Mi", "1Gi", "2Gi", "4Gi"))
+                .extracting(memory -> selfManaged("{\"resources\": {\"limits\": {\"memory\": \"" + memory + "\"}}}", 3)
+                        .getStorage()
+                        .growth()
+                        .limit()
+                        .toString())
+                .containsExactly("25Gi", "100Gi", "350Gi", "850Gi");
+    }
+
+    @Test
+    void shouldManageItselfByDefault() {
+        StoragePoolSpec spec = selfManaged("{}", 3);
+
+        assertThat(spec.getStorage().growth()).isEqualTo(new PoolStorageGrowth(new Quantity("100Gi"), 60, 50));
+        assertThat(spec.getStorage().whenScaled()).isEqualTo("Delete");
+        assertThat(spec.getAutoscaling()).isEqualTo(new PoolAutoscaling(1, 8, true, null));
+        assertThat(spec.getRegion()).isEqualTo("eu-west-1");
+    }
+
+    @Test
+    void shouldAwaitNodesOnlyIfTheOperatorChoseOneMember() {
+        assertThat(selfManaged("{}", 2).getAutoscaling().zones()).isEqualTo(3);
+        assertThat(selfManaged("{\"zones\": [{\"name\": \"a\", \"nodeSelector\": {}}]}", 2)
+                        .getAutoscaling()
+                        .zones())
+                .isNull();
+    }
+
+    @Test
+    void shouldPreferTheTemplateToSelfManagement() {
+        StoragePoolSpec spec =
+                selfManaged("{\"cells\": 10, \"region\": \"us-east-1\", \"storage\": {\"whenScaled\": \"Retain\"}}", 3);
+        StoragePoolSpec own = selfManaged("{\"autoscaling\": {\"minCells\": 2, \"maxCells\": 3}}", 1);
+
+        assertThat(spec.getAutoscaling()).isEqualTo(new PoolAutoscaling(10, 10, true, null));
+        assertThat(spec.getRegion()).isEqualTo("us-east-1");
+        assertThat(spec.getStorage().whenScaled()).isEqualTo("Retain");
+        assertThat(own.getAutoscaling()).isEqualTo(new PoolAutoscaling(2, 3));
+        assertThat(own.getStorage().growth()).isNull();
+    }
+
     private static final String ALLOWED = "TEPUI_OBJECT_STORE_ALLOWED_LOCATIONS";
 
     private static PoolObjectStore store(String yaml) {
@@ -25,7 +86,7 @@ class DefaultPoolTest {
 
     private static String allowedIn(String template) {
         return ObjectStoreAccess.environment(
-                        DefaultPool.of("shop", DefaultPool.template("{}", List.of("a"), store(template)), List.of(), 3))
+                        DefaultPool.of("shop", template("{}", List.of("a"), store(template)), List.of(), 3))
                 .get(ALLOWED);
     }
 
@@ -69,8 +130,7 @@ class DefaultPoolTest {
                         JsonNode.class)
                 .get("spec");
 
-        StoragePool pool =
-                DefaultPool.of("shop", DefaultPool.template(spec.toString(), List.of("other"), null), List.of(), 3);
+        StoragePool pool = DefaultPool.of("shop", template(spec.toString(), List.of("other"), null), List.of(), 3);
 
         assertThat(pool.getSpec())
                 .usingRecursiveComparison()
@@ -80,7 +140,7 @@ class DefaultPoolTest {
 
     @Test
     void shouldCompleteTheTemplateForEachNamespace() {
-        StoragePoolSpec template = DefaultPool.template(
+        StoragePoolSpec template = template(
                 "{\"tls\": {}, \"objectStore\": {\"s3\": {\"bucket\": \"own\"}}}",
                 List.of(),
                 store("s3: {bucket: other}"));
@@ -96,16 +156,15 @@ class DefaultPoolTest {
 
     @Test
     void shouldRejectAMisspelledField() {
-        assertThatThrownBy(() -> DefaultPool.template("{\"tsl\": {}}", List.of(), null))
-                .hasMessageContaining("tsl");
-        assertThatThrownBy(() -> DefaultPool.template("{\"tls\": {\"plain\": \"Closed\"}}", List.of(), null))
+        assertThatThrownBy(() -> template("{\"tsl\": {}}", List.of(), null)).hasMessageContaining("tsl");
+        assertThatThrownBy(() -> template("{\"tls\": {\"plain\": \"Closed\"}}", List.of(), null))
                 .hasMessageContaining("\"plain\"");
     }
 
     @Test
     void shouldSpreadEachCellOverThreeNodesIfZonesAreMissing() {
-        StoragePoolSpec template = DefaultPool.template(
-                "{\"podTemplate\": {\"spec\": {\"priorityClassName\": \"high\"}}}", List.of(), null);
+        StoragePoolSpec template =
+                template("{\"podTemplate\": {\"spec\": {\"priorityClassName\": \"high\"}}}", List.of(), null);
 
         StoragePoolSpec spec =
                 DefaultPool.of("shop", template, List.of("x", "y"), 3).getSpec();
@@ -125,7 +184,7 @@ class DefaultPoolTest {
     /** Kubernetes rejects a pod with two such constraints. */
     @Test
     void shouldKeepTheTemplatesOwnConstraintForNodes() {
-        StoragePoolSpec template = DefaultPool.template("""
+        StoragePoolSpec template = template("""
                 {"podTemplate": {"spec": {"topologySpreadConstraints": [
                   {"topologyKey": "kubernetes.io/hostname", "maxSkew": 2, "whenUnsatisfiable": "DoNotSchedule"}]}}}
                 """, List.of(), null);

@@ -13,9 +13,9 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedCredentials;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
-import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.Notice;
@@ -126,8 +126,7 @@ class PoolGoldenTest {
         boolean budget = members.map(Members::budgetExists).orElse(false);
         ObservedPool polled = new ObservedPool(pool, existing, claims, budget, access, responses, List.of(), pods);
         List<PoolLoad> loads = pool.getSpec().getAutoscaling() == null ? List.of() : List.of(PoolLoad.of(polled, NOW));
-        return new ObservedPool(
-                pool, existing, claims, budget, access, responses, List.of(), pods, PoolVolumes.NONE, loads);
+        return polled.with(loads, ObservedGrowth.NONE);
     }
 
     private static Map<String, Object> describe(PoolPlan plan) {

@@ -3,6 +3,7 @@ package dev.tepui.operator.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import io.fabric8.kubernetes.client.http.StandardHttpRequest;
@@ -67,10 +68,12 @@ class OperatorMetricReferenceTest {
         StoragePool pool = new StoragePool();
         pool.getMetadata().setNamespace("shop");
         pool.getMetadata().setName("default");
-        pool.setStatus(new KubernetesSerialization()
-                .unmarshal(
-                        "membership: {phase: Moving, lastProgressTime: '2027-01-04T12:00:00Z'}",
-                        StoragePoolStatus.class));
+        pool.setSpec(new StoragePoolSpec());
+        pool.setStatus(new KubernetesSerialization().unmarshal("""
+                        formed: true
+                        membership: {phase: Moving, lastProgressTime: '2027-01-04T12:00:00Z', zones: [{name: a}]}
+                        conditions: [{type: GrowthBlocked, status: 'True', reason: LimitReached}]
+                        """, StoragePoolStatus.class));
         ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(pool));
         BackupMetrics.register(registry, Stream::empty);
         BackupMetrics.registerSchedules(registry, Stream::empty, Clock.systemUTC());

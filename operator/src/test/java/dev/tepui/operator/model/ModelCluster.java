@@ -12,6 +12,9 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.FieldsV1;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -51,6 +54,7 @@ final class ModelCluster {
     boolean hasConfirmed;
 
     boolean mayReadClasses = true;
+    int nodes = 3;
     private final List<String> history = new ArrayList<>();
     private Instant now = Instant.parse("2027-01-04T00:00:00Z");
     private String lastReport = "";
@@ -111,6 +115,21 @@ final class ModelCluster {
         note("EDIT " + what);
         change.accept(pool.getSpec());
         pool.getMetadata().setGeneration(pool.getMetadata().getGeneration() + 1);
+    }
+
+    /** Makes a manager the only owner of a field of the spec. */
+    void recordEditor(String manager, String subresourceOrNull, String field) {
+        FieldsV1 fields = new FieldsV1();
+        fields.setAdditionalProperty("f:spec", Map.of("f:" + field, Map.of()));
+        List<ManagedFieldsEntry> entries = new ArrayList<>(pool.getMetadata().getManagedFields());
+        entries.removeIf(entry -> entry.getFieldsV1().equals(fields));
+        entries.add(new ManagedFieldsEntryBuilder()
+                .withManager(manager)
+                .withOperation("Update")
+                .withSubresource(subresourceOrNull)
+                .withFieldsV1(fields)
+                .build());
+        pool.getMetadata().setManagedFields(entries);
     }
 
     void setZones(String zones) {

@@ -28,6 +28,13 @@ final class ModelMembers {
 
     String former;
     long usedBytes;
+
+    /** The size of one copy of all data. Members report their load unless it is 0. */
+    long dataBytes;
+
+    /** The CPUs that all cells together use in each zone, on nodes with four. */
+    double busyCpus;
+
     int poolVersion = 14;
     private final ModelCluster cluster;
     private final ModelWorkloads workloads;
@@ -157,10 +164,12 @@ final class ModelMembers {
                 pod.isReady,
                 "1",
                 new NodeStatus.PoolVersion(poolVersion, poolVersion, null),
-                new NodeStatus.Disk(usedBytes + 1, 1, false, null),
+                dataBytes == 0
+                        ? new NodeStatus.Disk(usedBytes + 1, 1, false, null)
+                        : new NodeStatus.Disk(sizeOf(pod), sizeOf(pod) - bytesOf(pod), false, null),
                 null,
                 null,
-                null,
+                dataBytes == 0 ? null : load(pod),
                 null,
                 isFormed ? placement() : null,
                 null,
@@ -174,6 +183,35 @@ final class ModelMembers {
                 null,
                 null,
                 null));
+    }
+
+    private NodeStatus.Load load(ModelPod pod) {
+        double cpus = busyCpus / usedCells;
+        return new NodeStatus.Load(
+                4, cpus / 4, 0, 0, null, null, (double) bytesOf(pod) / sizeOf(pod), 0, 4 - cpus, bytesOf(pod));
+    }
+
+    private long bytesOf(ModelPod pod) {
+        return holdsReplica(pod.volume) ? dataBytes / usedCells : 0;
+    }
+
+    private long sizeOf(ModelPod pod) {
+        return cluster.volumes
+                .volumes
+                .get(pod.volume)
+                .getSpec()
+                .getCapacity()
+                .get("storage")
+                .getNumericalAmount()
+                .longValue();
+    }
+
+    double fullestShare() {
+        return workloads.pods.values().stream()
+                .filter(workloads::runs)
+                .mapToDouble(pod -> (double) bytesOf(pod) / sizeOf(pod))
+                .max()
+                .orElse(0);
     }
 
     private List<NodeStatus.Group> replicasOf(String host) {

@@ -1,8 +1,12 @@
 package dev.tepui.operator.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolStorageStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
@@ -12,16 +16,21 @@ import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.ClusterTopology;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolLoad;
 import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.observe.VolumeSupply;
 import dev.tepui.operator.plan.BootstrapPlan;
+import dev.tepui.operator.plan.DesiredCells;
 import dev.tepui.operator.plan.MemberChangePlan;
 import dev.tepui.operator.plan.PoolHold;
 import dev.tepui.operator.plan.PoolPlan;
 import dev.tepui.operator.plan.VolumeMark;
+import dev.tepui.operator.plan.ZoneGrowth;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.PoolOutcome;
 import dev.tepui.operator.status.PoolStatusOf;
@@ -55,6 +64,7 @@ final class ModelOperator {
     private static final NodeDefaults DEFAULTS =
             new NodeDefaults("image", List.of(), "http://operator", "https://operator");
     private static final PoolNames NAMES = new PoolNames(ModelCluster.NAMESPACE, "default");
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The reasons of the events that it has recorded. */
     final List<String> events = new ArrayList<>();
@@ -68,6 +78,7 @@ final class ModelOperator {
     private SortedMap<String, StatefulSet> cachedSets = new TreeMap<>();
     private SortedMap<String, PersistentVolumeClaim> cachedClaims = new TreeMap<>();
     private final Map<List<Object>, DesiredPool> desiredByInput = new HashMap<>();
+    private final List<PoolLoad> loads = new ArrayList<>();
     private int setsAge;
     private int claimsAge;
 
@@ -97,7 +108,7 @@ final class ModelOperator {
         if (!Member.areBootstrapped(pool) && tryHold(pool)) {
             return true;
         }
-        ObservedPool observed = observe(pool);
+        ObservedPool observed = withLoad(observe(pool));
         PoolPlan plan = PoolPlan.of(observed, desired(pool), cluster.now(), Duration.ofMinutes(5));
         plan.marks().forEach(this::mark);
         List<String> rejected = isKilled() ? null : apply(plan.apply());
@@ -110,7 +121,51 @@ final class ModelOperator {
             return false;
         }
         write(PoolStatusOf.compute(observed, plan, outcome, false, cluster.now()));
+        plan.cells().ifPresent(wanted -> edit(JSON.createObjectNode().put("cells", wanted.cells())));
+        plan.zones().ifPresent(this::edit);
         return true;
+    }
+
+    /** Keeps the samples at the operator's interval, because a long history slows the model down. */
+    private ObservedPool withLoad(ObservedPool observed) {
+        if (cluster.pool.getSpec().getAutoscaling() == null) {
+            return observed;
+        }
+        if (loads.size() > 1
+                && loads.getLast()
+                        .at()
+                        .isBefore(loads.get(loads.size() - 2).at().plusSeconds(30))) {
+            loads.removeLast();
+        }
+        loads.add(PoolLoad.of(observed, cluster.now()));
+        return observed.with(
+                loads, new ObservedGrowth(Optional.of(new ClusterTopology(List.of(), cluster.nodes)), List.of()));
+    }
+
+    private void edit(ZoneGrowth edit) {
+        if (edit.part().equals("spec")) {
+            edit(edit.fields());
+        } else {
+            edit.fields().path("annotations").forEachEntry((key, value) -> cluster.annotate(key, value.textValue()));
+        }
+    }
+
+    private void edit(ObjectNode patch) {
+        ObjectNode spec = JSON.valueToTree(cluster.pool.getSpec());
+        merge(spec, patch);
+        cluster.pool.setSpec(JSON.convertValue(spec, StoragePoolSpec.class));
+        cluster.edit(patch.toString(), same -> {});
+        patch.fieldNames().forEachRemaining(field -> cluster.recordEditor(DesiredCells.MANAGER, null, field));
+    }
+
+    private static void merge(ObjectNode target, JsonNode patch) {
+        patch.forEachEntry((name, value) -> {
+            if (value.isObject()) {
+                merge(target.withObjectProperty(name), value);
+            } else {
+                target.set(name, value);
+            }
+        });
     }
 
     private boolean isKilled() {
@@ -164,7 +219,8 @@ final class ModelOperator {
                 List.of(),
                 pods,
                 others,
-                List.of());
+                List.of(),
+                ObservedGrowth.NONE);
     }
 
     private VolumeSupply supply(String className) {
@@ -293,7 +349,9 @@ final class ModelOperator {
                 List.of(),
                 rejected,
                 Optional.empty(),
-                unexpanded == 0 ? Optional.empty() : Optional.of("the class does not allow it"),
+                unexpanded == 0
+                        ? Optional.empty()
+                        : Optional.of("the class does not allow it, but must support resize"),
                 Optional.empty(),
                 List.of(),
                 AccessOutcome.FINE,

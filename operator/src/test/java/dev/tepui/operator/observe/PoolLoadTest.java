@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -38,13 +42,69 @@ class PoolLoadTest {
                 Instant.EPOCH);
     }
 
+    /** A self-managed member with a PVC of 10Gi, on a node with 16 CPUs. */
+    private static PoolLoad.Shares selfManaged(
+            double usedCpus, double idleCpus, long diskGib, long usedGib, long ownGib) {
+        NodeStatus status = Serialization.unmarshal(
+                """
+                {"node": "a", "zone": "a", "ready": true, "disk": {"totalBytes": %d, "freeBytes": %d},
+                 "load": {"processors": 16, "processorShare": %s, "idleProcessors": %s,
+                          "diskShare": %s, "storeBytes": %d}}
+                """.formatted(
+                                diskGib << 30,
+                                diskGib - usedGib << 30,
+                                usedCpus / 16,
+                                idleCpus,
+                                (double) usedGib / diskGib,
+                                ownGib << 30),
+                NodeStatus.class);
+        PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder()
+                .withNewStatus()
+                .addToCapacity("storage", new Quantity("10Gi"))
+                .endStatus()
+                .build();
+        StoragePool pool = new StoragePool();
+        pool.setSpec(new StoragePoolSpec());
+        pool.getSpec().setAutoscaling(new PoolAutoscaling(1, 8, true, null));
+        ObservedPool observed = new ObservedPool(
+                pool,
+                Map.of(),
+                Map.of("data-a", claim),
+                true,
+                Optional.empty(),
+                Map.of("a", new NodeResponse.Ok<>(status)),
+                List.of(),
+                Map.of());
+        return PoolLoad.of(observed, Instant.EPOCH).shares();
+    }
+
+    @Test
+    void shouldMeasureTheCpuAgainstWhatAMemberCanGet() {
+        assertThat(selfManaged(1.5, 0.5, 10, 1, 1).processors())
+                .as("a busy node")
+                .isEqualTo(0.75);
+        assertThat(selfManaged(3, 13, 10, 1, 1).processors())
+                .as("more CPUs than it can use")
+                .isEqualTo(0.75);
+        assertThat(selfManaged(0.05, 0, 10, 1, 1).processors())
+                .as("idle on a saturated node")
+                .isEqualTo(0.2);
+    }
+
+    @Test
+    void shouldCountOnlyItsOwnDataOnASharedDisk() {
+        assertThat(selfManaged(0, 1, 10, 7, 5).data()).as("its own volume").isCloseTo(1, within(0.001));
+        assertThat(selfManaged(0, 1, 500, 499, 1).data()).as("filled by others").isLessThan(0.2);
+        assertThat(selfManaged(0, 1, 500, 50, 8).data()).as("filled by itself").isGreaterThan(1);
+    }
+
     /** The second member has no capacity estimate yet, so the first member's is used. */
     @Test
     void shouldTakeTheBusiestZoneAndAddUpUnits() {
         reports("a", "", LOAD_OF_A);
         reports("b", "", LOAD_OF_B);
 
-        PoolLoad.Shares shares = new PoolLoad.Shares(0.75, 400 / 2000.0 + 20 / 200.0, 0.5 + 0.25, 0.5, true);
+        PoolLoad.Shares shares = new PoolLoad.Shares(0.75, 400 / 2000.0 + 20 / 200.0, 0.5 + 0.25, 0.5, null, true);
         assertThat(load()).isEqualTo(new PoolLoad(Instant.EPOCH, 1, false, shares));
     }
 

@@ -44,10 +44,10 @@ class DesiredCellsTest {
 
     private void poll(double busy) {
         overloaded = busy > 1 ? overloaded.plus(PERIOD) : overloaded;
-        Shares shares = silent ? null : new Shares(busy, busy, provisioned / cells, disks / cells, rejects);
+        Shares shares = silent ? null : new Shares(busy, busy, provisioned / cells, disks / cells, null, rejects);
         loads.add(new PoolLoad(now, cells, now.isBefore(movingUntil), shares));
         loads.removeIf(load -> load.at().isBefore(now.minus(KEPT)));
-        Optional<DesiredCells> wanted = DesiredCells.of(List.copyOf(loads), bounds, false);
+        Optional<DesiredCells> wanted = DesiredCells.of(List.copyOf(loads), bounds, false, Integer.MAX_VALUE);
         wanted.ifPresent(change -> {
             assertThat(now).as("nothing in the middle of something").isAfterOrEqualTo(movingUntil);
             changes.add(change);

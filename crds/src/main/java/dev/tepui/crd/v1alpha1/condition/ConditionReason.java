@@ -60,7 +60,9 @@ public enum ConditionReason {
     SCALED_OUT("ScaledOut"),
     /** Autoscaling has removed cells; the message gives the reason. */
     SCALED_IN("ScaledIn"),
-    /** Another field manager applies {@code spec.cells}, so autoscaling cannot change it. */
+    /**
+     * A manifest applies {@code spec.cells}, or a user has scaled a self-managed pool, so autoscaling cannot change it.
+     */
     CELLS_APPLIED("CellsApplied"),
     /** The members do not report their load, because they have just started or run an older release. */
     LOAD_UNKNOWN("LoadUnknown"),
@@ -68,6 +70,12 @@ public enum ConditionReason {
     EXPANDING_VOLUMES("ExpandingVolumes"),
     /** The Kubernetes API rejected the volume expansion; the message gives the reason. */
     EXPANSION_REFUSED("ExpansionRefused"),
+    /** The storage back end has not expanded a volume for ten minutes. */
+    EXPANSION_STUCK("ExpansionStuck"),
+    /** The members of a new cell or zone cannot start; the message gives the reason. */
+    MEMBERS_PENDING("MembersPending"),
+    /** The pool needs more cells than its bounds or the cluster's nodes allow. */
+    LIMIT_REACHED("LimitReached"),
     /** The pool is changing its zones or replacing a member. */
     CHANGING_MEMBERS("ChangingMembers"),
     /** A change of zones or volumes needs a confirmation or a correction. The pool keeps serving. */

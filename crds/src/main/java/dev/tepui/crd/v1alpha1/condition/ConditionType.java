@@ -57,6 +57,8 @@ public enum ConditionType {
     ENCRYPTED_AT_REST("EncryptedAtRest"),
     /** Whether the pool's cells are autoscaled; absent if its spec does not enable autoscaling. */
     AUTOSCALING("Autoscaling"),
+    /** True while a self-managed pool needs to grow and cannot; absent otherwise. */
+    GROWTH_BLOCKED("GrowthBlocked"),
     /** Whether all global secondary indexes and vector indexes can be queried; absent when there are none. */
     INDEXES_ACTIVE("IndexesActive"),
     /** True while an index lags more than a minute behind its table; absent otherwise. */
