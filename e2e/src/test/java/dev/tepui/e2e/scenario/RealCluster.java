@@ -183,7 +183,7 @@ final class RealCluster implements AutoCloseable {
     URI endpoint(String namespace) {
         String address =
                 run("kubectl get service default --namespace " + namespace + " -o jsonpath='{.spec.clusterIP}'");
-        return URI.create("http://" + address + ":8000");
+        return URI.create("http://" + (address.contains(":") ? "[" + address + "]" : address) + ":8000");
     }
 
     /** The process of a pod's only container, to be killed or frozen. */

@@ -77,6 +77,10 @@ class TotalLossTest {
     }
 
     private static DynamoDbClient deploy(TestCluster cluster, String namespace) {
+        return deploy(cluster, namespace, TotalLossDrill.manifests("archiveIntervalSeconds: 5"));
+    }
+
+    static DynamoDbClient deploy(TestCluster cluster, String namespace, String yaml) {
         KubernetesClient kubernetes = cluster.cluster().client();
         kubernetes
                 .resource(new NamespaceBuilder()
@@ -85,7 +89,7 @@ class TotalLossTest {
                         .endMetadata()
                         .build())
                 .create();
-        byte[] manifests = TotalLossDrill.manifests("archiveIntervalSeconds: 5").getBytes(StandardCharsets.UTF_8);
+        byte[] manifests = yaml.getBytes(StandardCharsets.UTF_8);
         kubernetes
                 .load(new ByteArrayInputStream(manifests))
                 .inNamespace(namespace)
@@ -96,7 +100,7 @@ class TotalLossTest {
                 .until(() -> cluster.cluster().endpoint(namespace, TestCluster.POOL), Objects::nonNull));
     }
 
-    private static void delete(KubernetesClient kubernetes, String namespace) {
+    static void delete(KubernetesClient kubernetes, String namespace) {
         kubernetes.namespaces().withName(namespace).delete();
         await("namespace " + namespace + " is deleted")
                 .atMost(TotalLossDrill.PATIENCE)
