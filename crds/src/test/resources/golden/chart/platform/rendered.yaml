@@ -351,9 +351,7 @@ spec:
         - name: own
       priorityClassName: system-cluster-critical
       securityContext:
-        runAsGroup: null
         runAsNonRoot: true
-        runAsUser: null
         seccompProfile:
           type: RuntimeDefault
       containers:

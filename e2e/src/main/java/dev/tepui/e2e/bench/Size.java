@@ -162,8 +162,8 @@ record Size(
     /** A table that exceeds the memory, on emulated cloud volumes. */
     static final Size DISKS = disks(Duration.ofMinutes(1), 1_500_000L);
 
-    /** Like {@link #DISKS}, with 15 GB for each member and half an hour of overload. */
-    static final Size LARGE_DISKS = disks(Duration.ofMinutes(30), 15_000_000L);
+    /** Like {@link #DISKS}, with half an hour of overload, and 15 GB for each member unless {@code ITEMS} is set. */
+    static final Size LARGE_DISKS = disks(Duration.ofMinutes(30), Long.parseLong(System.getenv().getOrDefault("ITEMS", "15000000")));
 
     /** Smoke test of {@link #DISKS}. */
     static final Size DISKS_SMOKE = new Size(Subject.DISKS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));

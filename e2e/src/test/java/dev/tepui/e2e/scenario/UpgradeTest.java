@@ -1,5 +1,6 @@
 package dev.tepui.e2e.scenario;
 
+import dev.tepui.e2e.Slow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -42,6 +43,7 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
 class UpgradeTest {
     private static final String RELEASED = "b0b7db4";
     private static final String LATEST_RELEASE = "2478ad90";
+    private static final String SAME_VERSION = "ea7215f77";
     private static final String TABLE = "ledger";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -141,6 +143,38 @@ class UpgradeTest {
                     .containsExactly(1, 2, 2);
             ReplicaVerification.assertEqualReplicas(pool);
         } finally {
+            pool.close();
+        }
+    }
+
+    /** A killed member leaves a padded Raft log and entries to replay, and a stopped one leaves new table files. */
+    @Slow
+    @Test
+    void shouldRollAllMembersBackToTheReleaseWithTheSameVersion() throws Exception {
+        AtomicReference<ProjectFiles> found = new AtomicReference<>();
+        Prerequisites.orSkip(() -> found.set(ReleasedBinary.of(SAME_VERSION)));
+        pool = StandalonePool.start(present, directory, 3, present.fastStartOptions());
+        List<DynamoDbClient> clients = pool.addresses().stream()
+                .map(address -> DynamoDbClients.withoutRetries(uri(address)))
+                .toList();
+        try (Ledger writes = new Ledger(clients, createTable(clients.getFirst()))) {
+            ledger = writes;
+            awaitWrites();
+            run(0, present);
+            for (ProjectFiles program : List.of(found.get(), present)) {
+                for (int member = 0; member < 3; member++) {
+                    pool.kill(member);
+                    run(member, program);
+                }
+                pool.loseVolume(1);
+                run(1, program.equals(present) ? found.get() : present);
+            }
+            writes.stop();
+            writes.assertNothingLost();
+            ReplicaVerification.assertEqualReplicas(pool);
+            assertThat(IntStream.range(0, 3).mapToObj(pool::log)).noneMatch(log -> log.contains("damage"));
+        } finally {
+            clients.forEach(DynamoDbClient::close);
             pool.close();
         }
     }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.model.policy.PolicyException;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -247,7 +248,7 @@ public record Configuration(
                 .toList();
         try {
             return url == null ? null : new ProxyRule(url, exempt);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException | PolicyException malformed) {
             read.problem("TEPUI_PROXY or TEPUI_NO_PROXY is malformed: " + malformed.getMessage());
             return null;
         }

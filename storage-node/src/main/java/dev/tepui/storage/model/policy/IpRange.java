@@ -6,14 +6,18 @@ import java.util.Arrays;
  * An IP address range in CIDR notation, such as {@code 10.0.0.0/8}. It parses addresses itself, because the model layer
  * must not depend on networking.
  */
-record IpRange(byte[] address, int bits) {
+public record IpRange(byte[] address, int bits) {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;
     private static final int IPV6_GROUPS = 8;
     /** The prefix of IPv4-mapped IPv6 addresses. */
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
-    static IpRange parse(String text) {
+    public static boolean isAddress(String text) {
+        return address(text) != null;
+    }
+
+    public static IpRange parse(String text) {
         int slash = text.indexOf('/');
         byte[] address = address(slash < 0 ? text : text.substring(0, slash));
         int bits = address == null ? 0 : address.length * Byte.SIZE;
@@ -26,7 +30,7 @@ record IpRange(byte[] address, int bits) {
         return new IpRange(address, bits);
     }
 
-    boolean contains(String text) {
+    public boolean contains(String text) {
         byte[] other = address(text);
         if (other == null || other.length != address.length) {
             return false;

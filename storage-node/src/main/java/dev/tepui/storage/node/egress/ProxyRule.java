@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.egress;
 
+import dev.tepui.storage.model.policy.IpRange;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
@@ -39,7 +40,7 @@ public final class ProxyRule extends ProxySelector {
 
     /**
      * @param exempt domains, which include their subdomains, addresses and CIDR blocks
-     * @throws IllegalArgumentException if a block is malformed
+     * @throws dev.tepui.storage.model.policy.PolicyException if a block is malformed
      */
     public ProxyRule(URI url, List<String> exempt) {
         int port = url.getPort() < 0 ? DEFAULT_PORT : url.getPort();
@@ -50,18 +51,11 @@ public final class ProxyRule extends ProxySelector {
     }
 
     private static Predicate<String> parse(String entry) {
-        String[] parts = entry.split("/", 2);
-        InetAddress network = NetUtil.createInetAddressFromIpAddressString(parts[0]);
-        if (network == null) {
-            String suffix = "." + entry.toLowerCase(Locale.ROOT).replaceFirst("^[*]?[.]", "");
-            return host -> ("." + host).endsWith(suffix);
+        if (IpRange.isAddress(entry.split("/", 2)[0])) {
+            return IpRange.parse(entry)::contains;
         }
-        int bits = parts.length == 1 ? Byte.SIZE * network.getAddress().length : Integer.parseInt(parts[1]);
-        IpSubnetFilterRule block = new IpSubnetFilterRule(network, bits, IpFilterRuleType.ACCEPT);
-        return host -> {
-            InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
-            return address != null && block.matches(new InetSocketAddress(address, 0));
-        };
+        String suffix = "." + entry.toLowerCase(Locale.ROOT).replaceFirst("^[*]?[.]", "");
+        return host -> ("." + host).endsWith(suffix);
     }
 
     @Override

@@ -207,7 +207,7 @@ final class RocksTuning {
         byName.setProperty(
                 "block_based_table_factory",
                 "{no_block_cache=true;filter_policy=bloomfilter:" + BLOOM_BITS_PER_KEY + ";max_auto_readahead_size="
- + VERIFYING_READ_BYTES + "}");
+                        + VERIFYING_READ_BYTES + "}");
         return handles.own(new Options(
                 handles.own(new DBOptions()),
                 handles.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(byName))));

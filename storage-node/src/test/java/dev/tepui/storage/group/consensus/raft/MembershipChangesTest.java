@@ -44,11 +44,7 @@ class MembershipChangesTest {
                                 leading.replica(0).addMember(joining.address);
                                 return leading;
                             },
-                            leading -> ((RaftReplica) leading.replica(0))
-                                            .machine()
-                                            .exports()
-                                            .size()
-                                    > 0);
+                            leading -> leading.machines.get(0).hasFailedExport);
             Pool.Member intact = pool.members.stream()
                     .filter(member -> member != damaged && member != joining)
                     .findAny()

@@ -46,6 +46,7 @@ final class RegisterMachine implements StateMachine {
     volatile String skippedCommand;
     volatile RuntimeException failWith;
     volatile RuntimeException failExportWith;
+    volatile boolean hasFailedExport;
     volatile boolean replayable = true;
     volatile int imports;
 
@@ -189,7 +190,8 @@ final class RegisterMachine implements StateMachine {
     @Override
     public StateExport export() {
         if (failExportWith != null) {
-            throw failExportWith;
+            hasFailedExport = true;
+throw failExportWith;
         }
         Position position;
         StringBuilder text = new StringBuilder();
