@@ -62,6 +62,7 @@
     <azure.http.version>1.1.4</azure.http.version>
     <azure.identity.version>1.18.4</azure.identity.version>
     <bouncycastle.version>1.83</bouncycastle.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <cel.version>0.14.0</cel.version>
     <checkstyle.version>14.4.0</checkstyle.version>
     <cloudevents.version>4.0.1</cloudevents.version>

@@ -69,6 +69,26 @@ spec:
                   \ and with TLS on port 9111. Disabled by default. Enabling or disabling\
                   \ it causes a rolling restart."
                 properties:
+                  cache:
+                    description: "Serves the eventually consistent reads of DAX clients\
+                      \ from the members' memory. Defaults to no cache. A change causes\
+                      \ a rolling restart."
+                    properties:
+                      enabled:
+                        default: true
+                        description: "Controls whether the members cache responses.\
+                          \ Defaults to true if `cache` is present."
+                        type: "boolean"
+                      maxStalenessMillis:
+                        default: 1000
+                        description: "The time within which every write is visible\
+                          \ to DAX clients, from 100 to 300000 milliseconds. Defaults\
+                          \ to 1000."
+                        format: "int64"
+                        maximum: 300000.0
+                        minimum: 100.0
+                        type: "integer"
+                    type: "object"
                   enabled:
                     default: true
                     description: "Controls whether the members serve DAX clients.\

@@ -22,6 +22,8 @@ spec:
   # Also serves DAX clients; see docs/dax.md for the migration.
   accelerator:
     enabled: true
+    cache:
+      maxStalenessMillis: 1000
   resources:
     requests:
       cpu: 500m

@@ -46,6 +46,9 @@ spec:
   hibernated: true
   accelerator:
     enabled: false
+    cache:
+      enabled: true
+      maxStalenessMillis: 500
   encryption:
     secretRef:
       name: default-encryption

@@ -10,6 +10,7 @@ spec:
   - name: a
   accelerator:
     enabled: true
+    cache: {}
   tls:
     plainPort: Closed
 status:

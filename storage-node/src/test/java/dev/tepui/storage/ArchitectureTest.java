@@ -185,8 +185,18 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("software.amazon.awssdk.."));
-        check(noClasses().that().resideOutsideOfPackage(BASE + ".archive.objectstore.azure").should().dependOnClassesThat().resideInAPackage("com.azure.."));
-        check(noClasses().that().resideOutsideOfPackage(BASE + ".archive.objectstore.gcs").should().dependOnClassesThat().resideInAnyPackage("com.google.api..", "com.google.auth.."));
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackage(BASE + ".archive.objectstore.azure")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.azure.."));
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackage(BASE + ".archive.objectstore.gcs")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("com.google.api..", "com.google.auth.."));
         check(noClasses()
                 .that()
                 .haveNameNotMatching(".*\\.FilterCriteria(\\$.*)?")

@@ -12,7 +12,15 @@ public record PoolAccelerator(
         @Default("true")
         @JsonPropertyDescription("Controls whether the members serve DAX clients. Defaults to true if `accelerator`"
                 + " is present. A change causes a rolling restart.")
-        Boolean enabled) {
+        Boolean enabled,
+
+        @JsonPropertyDescription("Serves the eventually consistent reads of DAX clients from the members' memory."
+                + " Defaults to no cache. A change causes a rolling restart.")
+        PoolCache cache) {
+    /** Creates the settings of an accelerator without a cache. */
+    public PoolAccelerator(Boolean enabled) {
+        this(enabled, null);
+    }
 
     public PoolAccelerator {
         enabled = !Boolean.FALSE.equals(enabled);

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *   <li>{@code bulk} compares bulk puts with BatchWriteItem;
  *   <li>{@code security} compares secured members with unsecured ones;
  *   <li>{@code global} compares two-region tables with single-region tables;
- *   <li>{@code dax} compares reads through the DAX protocol and through the API;
+ *   <li>{@code dax} compares hits of the DAX cache with Redis;
  *   <li>{@code vectors} compares vector searches with a plain loop over the vectors;
  *   <li>{@code graph} compares an HNSW index with an exhaustive search.
  * </ul>

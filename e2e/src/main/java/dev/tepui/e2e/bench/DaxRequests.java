@@ -12,7 +12,6 @@ import java.util.function.LongFunction;
  */
 record DaxRequests(String name, int itemsRead, String payload, LongFunction<CborBytes> body) implements Requests {
     private static final int GET_ITEM = 263244906;
-    private static final int BATCH_GET_ITEM = -697851100;
     private static final int QUERY = -931250863;
 
     /**
@@ -37,22 +36,6 @@ record DaxRequests(String name, int itemsRead, String payload, LongFunction<Cbor
                         .bytes(data.table())
                         .bytes(data.partitionOfRequest(n))
                         .nil());
-    }
-
-    static DaxRequests batchGet(Dataset data) {
-        return new DaxRequests(Workload.BATCH_GET, Workload.BATCH_GET_KEYS, data.payload(), n -> {
-            CborBytes request = call(BATCH_GET_ITEM)
-                    .map(1)
-                    .text(data.table())
-                    .array(3)
-                    .no()
-                    .nil()
-                    .array(Workload.BATCH_GET_KEYS);
-            for (long i = n * Workload.BATCH_GET_KEYS; i < (n + 1) * Workload.BATCH_GET_KEYS; i++) {
-                request.bytes(data.partitionOfRequest(i));
-            }
-            return request.nil();
-        });
     }
 
     static DaxRequests query(Dataset data) {

@@ -67,6 +67,10 @@ final class LoadGenerator {
         return this;
     }
 
+    Requests requests() {
+        return requests;
+    }
+
     private static boolean isThrottled(String response) {
         return response.contains("ThrottlingException") || response.contains("\"UnprocessedItems\":{\"");
     }

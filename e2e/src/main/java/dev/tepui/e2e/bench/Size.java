@@ -62,7 +62,7 @@ record Size(
         SECURITY,
         /** Two-region tables against single-region tables. */
         REGIONS,
-        /** Reads through the DAX protocol against the same reads through the API. */
+        /** Hits of the DAX cache against Redis. */
         ACCELERATOR,
         /** Vector searches against a plain loop over the vectors. */
         VECTORS,
@@ -163,7 +163,8 @@ record Size(
     static final Size DISKS = disks(Duration.ofMinutes(1), 1_500_000L);
 
     /** Like {@link #DISKS}, with half an hour of overload, and 15 GB for each member unless {@code ITEMS} is set. */
-    static final Size LARGE_DISKS = disks(Duration.ofMinutes(30), Long.parseLong(System.getenv().getOrDefault("ITEMS", "15000000")));
+    static final Size LARGE_DISKS =
+            disks(Duration.ofMinutes(30), Long.parseLong(System.getenv().getOrDefault("ITEMS", "15000000")));
 
     /** Smoke test of {@link #DISKS}. */
     static final Size DISKS_SMOKE = new Size(Subject.DISKS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
@@ -277,14 +278,14 @@ record Size(
     /** Smoke test of {@link #GLOBAL}. */
     static final Size GLOBAL_SMOKE = new Size(Subject.REGIONS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
-    /** The cost and latency of reads through the DAX protocol, on one member. */
+    /** Hits of the DAX cache beside Redis. The second table is larger than the block cache. */
     static final Size DAX = new Size(
             Subject.ACCELERATOR,
             UNTIL_SETTLED,
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(30),
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(2),
             List.of(1, Comparison.MOST_CONNECTIONS),
-            List.of(10_000L));
+            List.of(1_000L, 400_000L));
 
     /** Smoke test of {@link #DAX}. */
     static final Size DAX_SMOKE = new Size(Subject.ACCELERATOR, NEXT_TO_NOTHING, BLINK, List.of(1_000L));

@@ -275,14 +275,27 @@ final class Targets implements AutoCloseable {
         return target(DYNALITE, () -> server(DYNALITE, port, log -> ChildProcess.start(command, Map.of(), work, log)));
     }
 
-    /** One member with the DAX protocol enabled. */
-    Target accelerated() {
-        String name = "accelerated";
-        return target(name, () -> {
-            StandalonePool pool = StandalonePool.start(
-                    project, work.resolve(name), 1, memberOptions(), addresses -> Map.of("TEPUI_ACCELERATOR", "true"));
-            return new Target(ONE_MEMBER, pool.addresses(), pool.processes(), pool.startUp(), pool::close);
-        });
+    /** A pool whose members serve DAX clients from their caches. The caller closes it. */
+    ManagedPool cachingCells(int cells, int groups) {
+        return managedPool(
+                "caching-" + cells,
+                3 * cells,
+                this::memberOptions,
+                Map.of(
+                        "TEPUI_ACCELERATOR",
+                        "true",
+                        "TEPUI_CACHE_STALENESS_MILLIS",
+                        "1000",
+                        "TEPUI_GROUPS",
+                        "" + groups));
+    }
+
+    /** A Redis server without persistence. The caller closes it. */
+    Target redis() {
+        SystemTool.run("redis-server", "--version");
+        int port = Ports.allocate();
+        List<String> command = List.of("redis-server", "--bind", LOOPBACK, "--port", "" + port, "--save", "");
+        return server("Redis", port, log -> ChildProcess.start(command, Map.of(), work, log));
     }
 
     /** Two joined pools of one member each, without added latency between them. The caller closes them. */

@@ -179,7 +179,7 @@ class BenchmarkSmokeTest {
     @Test
     void shouldMeasureDaxReads() throws IOException {
         assertThat(report(Size.DAX_SMOKE))
-                .contains("| echo | DAX |", "| GetItem eventual | API |", "| Query | DAX |", "at half the load");
+                .contains("| Query of 100 items | Redis |", "| GetItem beside evictions |", "| GetItem of one key |");
     }
 
     @Test

@@ -62,7 +62,10 @@ final class ChaosPool implements Endpoints, AutoCloseable {
         this.build = build;
         this.directory = directory;
         this.journal = journal;
-        pool = StandalonePool.prepare(directory, MEMBERS.size(), addresses -> Map.of("TEPUI_ACCELERATOR", "true"));
+        pool = StandalonePool.prepare(
+                directory,
+                MEMBERS.size(),
+                addresses -> Map.of("TEPUI_ACCELERATOR", "true", "TEPUI_CACHE_STALENESS_MILLIS", "1000"));
         pool.shareCpuEqually();
         volumes = new SmallVolumes("tepui-" + endpoint(0).getHost());
         disks = MEMBERS.stream().map(pool::attachFaultyDisk).toList();

@@ -55,8 +55,13 @@ class AcceleratorTest {
 
     @Test
     void shouldKeepTheTablesOfTenantsApart() throws IOException {
-        Map<String, String> settings =
-                Map.of("TEPUI_ACCELERATOR", "true", "TEPUI_ACCESS_FILE", StandaloneTenants.writeAccessFile(directory));
+        Map<String, String> settings = Map.of(
+                "TEPUI_ACCELERATOR",
+                "true",
+                "TEPUI_CACHE_STALENESS_MILLIS",
+                "1000",
+                "TEPUI_ACCESS_FILE",
+                StandaloneTenants.writeAccessFile(directory));
         try (StandalonePool pool = StandalonePool.start(project, directory, 1, jvmOptions, addresses -> settings)) {
             StandaloneTenants.admit(pool);
             InetSocketAddress member = pool.addresses().getFirst();

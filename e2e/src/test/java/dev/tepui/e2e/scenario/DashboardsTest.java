@@ -43,6 +43,8 @@ class DashboardsTest {
             entry("operator: Failed reconciliations", "no series before the first failure"),
             entry("operator: Kubernetes API errors", "only if a call was rejected or an object was not found"),
             entry("pool: Archive failures", "no series before the first failure"),
+            entry("pool: Cache hit rate", "only with the DAX cache"),
+            entry("pool: Cache memory", "only with the DAX cache"),
             entry("table: Index backfill progress", "only during a backfill"),
             entry("table: Migrated items", "only during a live migration"),
             entry("table: Migration lag", "only during a live migration"),

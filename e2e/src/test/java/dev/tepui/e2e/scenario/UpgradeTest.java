@@ -1,6 +1,5 @@
 package dev.tepui.e2e.scenario;
 
-import dev.tepui.e2e.Slow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.StandalonePool;

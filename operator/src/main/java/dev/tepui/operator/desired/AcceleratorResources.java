@@ -1,6 +1,7 @@
 package dev.tepui.operator.desired;
 
 import dev.tepui.crd.v1alpha1.PoolAccelerator;
+import dev.tepui.crd.v1alpha1.PoolCache;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Ports;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -56,9 +57,16 @@ public final class AcceleratorResources {
                         variable("TEPUI_ACCELERATOR", "true"),
                         variable("TEPUI_PORT_DAX", String.valueOf(Ports.DAX)),
                         variable("TEPUI_PORT_DAX_TLS", String.valueOf(Ports.DAX_TLS)))
+                .addAllToEnv(cacheVariables(pool.getSpec().getAccelerator().cache()))
                 .endContainer()
                 .endSpec()
                 .build();
+    }
+
+    private static List<EnvVar> cacheVariables(PoolCache cacheOrNull) {
+        return cacheOrNull != null && cacheOrNull.enabled()
+                ? List.of(variable("TEPUI_CACHE_STALENESS_MILLIS", String.valueOf(cacheOrNull.maxStalenessMillis())))
+                : List.of();
     }
 
     /** Whether the pod template of every zone serves DAX, and all existing pods use that template. */

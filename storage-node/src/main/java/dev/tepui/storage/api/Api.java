@@ -3,6 +3,7 @@ package dev.tepui.storage.api;
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.backup.BackupOperations;
 import dev.tepui.storage.api.bulk.BulkOperations;
+import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.ClientServer;
 import dev.tepui.storage.api.dax.CatalogueAttributeLists;
@@ -41,6 +42,7 @@ import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -86,6 +88,7 @@ public final class Api {
      * The configuration of the API.
      *
      * @param accelerator the server configuration for DAX clients; null if DAX is disabled
+     * @param cache null if DAX clients have no cache
      * @param region the region in ARNs
      * @param encrypted whether the pool encrypts its files
      * @param collectionMaxBytes the maximum size of an item collection
@@ -94,13 +97,19 @@ public final class Api {
     public record Settings(
             ApiServerConfig server,
             ApiServerConfig accelerator,
+            ResponseCache.Settings cache,
             String region,
             boolean encrypted,
             long collectionMaxBytes,
             long streamRetentionMillis) {}
 
     /** What the servers need to respond to requests. {@code accelerator} is null if DAX is disabled. */
-    public record Handlers(ApiServer.Parts api, DaxServer.Parts accelerator) {}
+    public record Handlers(ApiServer.Parts api, DaxServer.Parts accelerator) {
+        /** The cache of the DAX server, which its user must close. */
+        public Optional<ResponseCache> cache() {
+            return Optional.ofNullable(accelerator).map(DaxServer.Parts::cache);
+        }
+    }
 
     /** The servers that listen for clients. {@code accelerator} is null if DAX is disabled. */
     public record Servers(ApiServer api, DaxServer accelerator) {
@@ -146,10 +155,9 @@ public final class Api {
 
     /** Assembles the operations. */
     public static Handlers handlers(ApiModel model, Parts parts, Settings settings) {
+        Operations operations = operations(model, parts, settings);
         Dispatcher dispatcher = new Dispatcher(
-                operations(model, parts, settings),
-                parts.observer().usage(),
-                parts.pool().router().admission());
+                operations, parts.observer().usage(), parts.pool().router().admission());
         RequestBudget budget = new RequestBudget(settings.server().largeRequestsMaxBytes());
         ApiServer.Parts shared = new ApiServer.Parts(
                 settings.server(),
@@ -173,7 +181,14 @@ public final class Api {
                         new NameResolver(
                                 new CatalogueKeySchemas(pool.tables()),
                                 new CatalogueAttributeLists(pool.tables(), pool.groups())),
-                        new DaxEndpoints(() -> pool.placements().get().allMembers(), pool.self(), parts.scheduler())));
+                        new DaxEndpoints(() -> pool.placements().get().allMembers(), pool.self(), parts.scheduler()),
+                        settings.cache() == null
+                                ? null
+                                : new ResponseCache(
+                                        settings.cache(),
+                                        operations.tables(),
+                                        pool.router()::writtenSince,
+                                        parts.scheduler())));
     }
 
     private static Operations operations(ApiModel model, Parts parts, Settings settings) {

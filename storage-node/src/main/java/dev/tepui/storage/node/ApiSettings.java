@@ -18,6 +18,7 @@ final class ApiSettings {
                 accelerator.enabled()
                         ? server(configuration, accelerator.port()).with(accelerator.tls(key, tls.tlsOnly()))
                         : null,
+                accelerator.cache(),
                 configuration.region(),
                 encrypted,
                 configuration.collectionMaxBytes(),

@@ -1,8 +1,8 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.model.policy.PolicyException;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.migration.AllowedSources;
+import dev.tepui.storage.model.policy.PolicyException;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;

@@ -24,6 +24,7 @@ import dev.tepui.storage.node.admin.StatusReport;
 import dev.tepui.storage.node.admin.StatusSections;
 import dev.tepui.storage.node.metrics.AccessMetrics;
 import dev.tepui.storage.node.metrics.AntiEntropyMetrics;
+import dev.tepui.storage.node.metrics.CacheMetrics;
 import dev.tepui.storage.node.metrics.CertificateMetrics;
 import dev.tepui.storage.node.metrics.IntegrityMetrics;
 import dev.tepui.storage.node.metrics.TableScopedMetrics;
@@ -228,9 +229,11 @@ public final class Node implements AutoCloseable {
         Api.Parts api = apiParts(extension.decorate(provisioning));
         extension.attach(new NodeExtension.Host(api, definitions, scheduler::runNow, work.deliveries()));
         Api.Settings settings = ApiSettings.of(configuration, tls.apiKey(), encryption.isEnabled());
+        Api.Handlers handlers = Api.handlers(model, api, settings);
+        handlers.cache().ifPresent(cache -> metrics.register(new CacheMetrics(closing.add(cache))));
         return new Endpoints(
                 configuration.ports().admin() == 0 ? null : adminEndpoint(token, definitions),
-                Api.handlers(model, api, settings),
+                handlers,
                 work.regions(),
                 sinks.functions(),
                 this::failures,

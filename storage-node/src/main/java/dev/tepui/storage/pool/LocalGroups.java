@@ -22,6 +22,7 @@ import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.command.WrittenKeys;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
@@ -429,6 +430,11 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     }
 
     @Override
+    public WrittenKeys writtenSince(int group, long index) {
+        return require(group).machine.writtenSince(index);
+    }
+
+    @Override
     public ReadReply read(int group, Read read) {
         return respond(group, read, store);
     }
@@ -454,10 +460,7 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
      * still open after the read; otherwise the read may have missed items that the group has.
      */
     private ReadReply respond(int group, Read read, ReadView view) {
-        Local local = local(group);
-        if (local == null) {
-            throw new IllegalStateException("this member has no replica of " + Replica.nameOf(group));
-        }
+        Local local = require(group);
         long begin = nanos.getAsLong();
         ReadReply response = local.machine.respond(read, view);
         local.readingNanos.add(nanos.getAsLong() - begin);
@@ -465,6 +468,14 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
             throw new IllegalStateException("this member no longer has a replica of " + Replica.nameOf(group));
         }
         return response;
+    }
+
+    private Local require(int group) {
+        Local local = local(group);
+        if (local == null) {
+            throw new IllegalStateException("this member has no replica of " + Replica.nameOf(group));
+        }
+        return local;
     }
 
     private Local local(int group) {

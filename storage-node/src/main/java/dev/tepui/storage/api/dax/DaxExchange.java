@@ -2,6 +2,7 @@ package dev.tepui.storage.api.dax;
 
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.ItemAccessKind;
+import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.dax.DaxRequestDecoder.Message;
 import dev.tepui.storage.api.dax.cbor.CborException;
@@ -9,6 +10,7 @@ import dev.tepui.storage.api.dax.cbor.CborReader;
 import dev.tepui.storage.api.dax.cbor.CborWriter;
 import dev.tepui.storage.api.dax.client.DaxAuthentication;
 import dev.tepui.storage.api.dax.client.DaxErrors;
+import dev.tepui.storage.api.dax.method.ConsumedCapacity;
 import dev.tepui.storage.api.dax.method.MetadataMethod;
 import dev.tepui.storage.api.dax.method.Method;
 import dev.tepui.storage.api.dax.method.Methods;
@@ -30,15 +32,19 @@ import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.task.Phase;
 import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
+import io.vertx.core.Context;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,8 +53,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Processes one DAX request: translates it to a request of the API operation, runs it, and encodes the response.
- * Completes synchronously if nothing has to be awaited. Not thread-safe: asynchronous results return to the event loop.
+ * Processes one DAX request: translates it to a request of the API operation, runs it, and encodes the response. A
+ * request that is found in the cache is not even decoded. Completes synchronously if nothing has to be awaited. Not
+ * thread-safe: asynchronous results return to the event loop.
  */
 final class DaxExchange {
     /** The method with which clients authenticate. It has no response. */
@@ -110,6 +117,9 @@ final class DaxExchange {
 
     /** Null until the caller is authenticated. Key schemas and attribute lists are always those of this account. */
     private Account account;
+
+    /** Identifies the request in the cache; null if its response cannot be cached. */
+    private Bytes cacheKey;
 
     private RequestOrigin origin;
     private RequestAdmission admission;
@@ -204,6 +214,15 @@ final class DaxExchange {
         if (message.rejection() != null) {
             throw message.rejection();
         }
+        if (parts.cache() != null && parts.cache().caches(operation)) {
+            // Framed and unframed responses differ.
+            cacheKey = new Bytes(Arrays.copyOf(message.bytes(), message.bytes().length + 1));
+            cacheKey.array()[message.bytes().length] = (byte) free;
+            ResponseCache.Hit hit = parts.cache().find(account, operation, cacheKey);
+            if (hit != null) {
+                return serve(caller, hit);
+            }
+        }
         List<Object> arguments = read(() -> arguments(
                 message.method(),
                 CborReader.readAll(message.bytes(), message.memory().parsed())));
@@ -223,31 +242,52 @@ final class DaxExchange {
         }
     }
 
+    private CompletableFuture<byte[]> serve(Caller caller, ResponseCache.Hit hit) {
+        message.memory().takeForResponse(hit.response().encoded().length);
+        call = parts.dispatcher()
+                .repeat(caller, hit.response().request(), hit.response().body(), message.memory());
+        return onEventLoop(permit().thenCompose(permitted -> parts.cache().serve(call, hit)));
+    }
+
+    private CompletionStage<Void> permit() {
+        admission = parts.dispatcher().requireAdmission(call, origin, timeline);
+        return visit.permit(call, parts.dispatcher().named(operation));
+    }
+
     private CompletableFuture<byte[]> operate(Caller caller, List<Object> arguments) {
         Operations.Entry entry = parts.dispatcher().named(operation);
         CompletableFuture<Translation> translation =
                 whenListsAreKnown(() -> translate(arguments)).exceptionallyCompose(this::rejectUnauthenticated);
         return translation.thenCompose(request -> {
             tables = request.result().tables();
-            CompletionStage<Operation.ResponseBody> response = loop.largeRequests()
-                    .start(request.json().length, () -> {
-                        call = parts.dispatcher().read(caller, entry, request.json(), message.memory());
-                        admission = parts.dispatcher().requireAdmission(call, origin, timeline);
-                        return visit.permit(call, entry)
-                                .thenCompose(permitted -> entry.operation().handle(call));
-                    });
-            return onEventLoop(response).thenCompose(done -> {
-                timeline.enter(Phase.RESPONSE);
-                changed = WRITES.contains(operation);
-                ResponseTree tree = new ResponseTree();
-                done.write(tree);
-                message.memory().takeForResponse(tree.itemBytes());
-                return onEventLoop(loop.largeRequests()
-                        .start(
-                                tree.itemBytes(),
-                                () -> written(out -> request.result().write(tree.root(), out))));
-            });
+            Supplier<CompletionStage<ResponseCache.Encoded>> execution = () ->
+                    onEventLoop(entry.operation().handle(call)).thenCompose(done -> encode(done, request.result()));
+            return onEventLoop(loop.largeRequests().start(request.json().length, () -> {
+                call = parts.dispatcher().read(caller, entry, request.json(), message.memory());
+                return permit().thenCompose(permitted -> parts.cache() == null
+                        ? execution.get().thenApply(ResponseCache.Encoded::first)
+                        : parts.cache().execute(call, operation, cacheKey, loop.thread(), execution));
+            }));
         });
+    }
+
+    private CompletableFuture<ResponseCache.Encoded> encode(Operation.ResponseBody response, Method.Result result) {
+        timeline.enter(Phase.RESPONSE);
+        changed = WRITES.contains(operation);
+        ResponseTree tree = new ResponseTree();
+        response.write(tree);
+        message.memory().takeForResponse(tree.itemBytes());
+        Map<String, Object> repeated = cacheKey == null ? tree.root() : ConsumedCapacity.withoutUnits(tree.root());
+        long parsedBytes = message.memory().parsed().usedBytes();
+        return encode(tree.root(), tree.itemBytes(), result)
+                .thenCompose(first -> (repeated == tree.root()
+                                ? CompletableFuture.completedFuture(first)
+                                : encode(repeated, tree.itemBytes(), result))
+                        .thenApply(again -> new ResponseCache.Encoded(first, again, parsedBytes)));
+    }
+
+    private CompletableFuture<byte[]> encode(Map<String, Object> response, long itemBytes, Method.Result result) {
+        return onEventLoop(loop.largeRequests().start(itemBytes, () -> written(out -> result.write(response, out))));
     }
 
     /**
@@ -312,7 +352,9 @@ final class DaxExchange {
     /** Returns an equivalent future whose dependent stages run on the event loop. */
     private <T> CompletableFuture<T> onEventLoop(CompletionStage<T> stage) {
         CompletableFuture<T> future = stage.toCompletableFuture();
-        return future.isDone() ? future : future.whenCompleteAsync((result, failure) -> {}, loop.thread());
+        return future.isDone() && Context.isOnEventLoopThread()
+                ? future
+                : future.whenCompleteAsync((result, failure) -> {}, loop.thread());
     }
 
     private CompletableFuture<byte[]> finish(byte[] response, Throwable failure) {

@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.dax;
 
 import dev.tepui.storage.api.access.AccessGate;
+import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.ClientLoop;
 import dev.tepui.storage.api.connection.ClientServer;
@@ -18,6 +19,7 @@ public final class DaxServer extends ClientServer {
      *
      * @param budget the memory budget for large requests, which other servers may share
      * @param nodes the endpoints that clients are directed to
+     * @param cache null if there is none
      */
     public record Parts(
             ApiServerConfig config,
@@ -26,7 +28,8 @@ public final class DaxServer extends ClientServer {
             RequestObserver observer,
             RequestBudget budget,
             NameResolver names,
-            DaxEndpoints nodes) {}
+            DaxEndpoints nodes,
+            ResponseCache cache) {}
 
     private final Parts parts;
 

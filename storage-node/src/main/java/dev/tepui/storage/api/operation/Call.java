@@ -47,6 +47,8 @@ public final class Call {
 
     private volatile String table;
 
+    private volatile CacheUse cache = CacheUse.NONE;
+
     /**
      * @param body the request body as it was received
      * @param usage is notified of the capacity that the request consumes
@@ -186,6 +188,15 @@ public final class Call {
         return planAuthorizer != null;
     }
 
+    /** Lets the request read from or invalidate the member's cache. Call before the operation starts. */
+    public void useCache(CacheUse use) {
+        cache = use;
+    }
+
+    public CacheUse cache() {
+        return cache;
+    }
+
     /** Makes the request's access to items wait for admission. Call before the operation starts. */
     public RequestAdmission requireAdmission(Admission member, RequestOrigin origin, Timeline time) {
         timeline = time;
@@ -197,10 +208,11 @@ public final class Call {
      * Runs {@code execution} once its plans are authorized and the request is admitted. Every access to items goes
      * through this method.
      *
-     * @param plans is called only if a policy has conditions on items
+     * @param plans is called only if a policy has conditions on items, or if the response is to be cached
      */
     public <T> CompletionStage<T> execute(
             TableDemand demand, Supplier<List<ItemPlan>> plans, Supplier<CompletionStage<T>> execution) {
+        cache.recordPlans(demand, plans);
         return authorize(plans, () -> admit(demand, execution));
     }
 
@@ -230,7 +242,7 @@ public final class Call {
     /** Returns a reader on {@code groups} that charges its results to this request's memory. */
     public MeteredReads reads(Groups groups) {
         checkAuthorized();
-        return new MeteredReads(groups.timedBy(timeline), bytes -> {
+        return new MeteredReads(groups.timedBy(timeline), cache, bytes -> {
             allowance.take(bytes);
             if (admission != null) {
                 admission.recordRead(bytes);

@@ -54,6 +54,11 @@ public record ItemPlan(
         DELETE
     }
 
+    /** The same plan on a later version of its table, whose policy may differ. */
+    public ItemPlan on(TableAccess current) {
+        return new ItemPlan(kind, current.table(), index, partitionKeys, attributes, returned);
+    }
+
     /** The plan to read items by key. */
     public static ItemPlan ofReads(TableAccess table, List<ItemKey> keys, ReadOptions options) {
         Set<String> attributes = keyAttributes(table);

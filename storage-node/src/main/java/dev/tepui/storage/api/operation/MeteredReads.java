@@ -12,10 +12,10 @@ import java.util.concurrent.CompletionStage;
  * @param groups serves the reads
  * @param allowance the memory that the request may use
  */
-public record MeteredReads(Groups groups, ReadMemoryAllowance allowance) {
+public record MeteredReads(Groups groups, CacheUse cache, ReadMemoryAllowance allowance) {
     /** Like {@link Groups#read}, but also fails with a throttling error if the reply exceeds the allowance. */
     public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
-        return groups.read(group, read, consistent).thenApply(reply -> {
+        return cache.read(groups, group, read, consistent).thenApply(reply -> {
             allowance.take(Costs.bytesOf(reply));
             return reply;
         });

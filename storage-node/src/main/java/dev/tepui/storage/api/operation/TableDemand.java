@@ -4,6 +4,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Demand;
 
 /**
@@ -28,6 +29,11 @@ public record TableDemand(Demand demand, String table, String arn) {
     public static TableDemand ofPage(IndexAccess index, KeyCodec.Range range) {
         TableAccess table = index.table();
         return of(table, Demand.ofRange(table.table().number(), range.from(), range.to()), index.capacityOf());
+    }
+
+    /** The demand of sending a cached response. {@code key} is as in {@link Demand}. */
+    public static TableDemand ofHit(TableAccess table, int key, int bytes) {
+        return of(table, new Demand(Demand.Kind.GET, table.table().number(), key, Costs.ofHit(bytes), 0, false), null);
     }
 
     /** The demand of a vector search. */

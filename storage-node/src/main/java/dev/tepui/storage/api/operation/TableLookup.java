@@ -190,6 +190,12 @@ public final class TableLookup {
                 catalogue -> catalogue.get(name) == null || condition.test(catalogue.get(name)), maxMillis);
     }
 
+    /** This node's current version of a table; null if it is no longer active, or another one has its name. */
+    public TableAccess current(Table earlier) {
+        TableAccess access = access(tables.current(), earlier.name());
+        return access != null && access.table().number() == earlier.number() ? access : null;
+    }
+
     /** The source of a table that is being restored; null for any other table. */
     public RestoreSummary restoreOf(Table table) {
         return RestoreSummary.of(tables.current(), table);

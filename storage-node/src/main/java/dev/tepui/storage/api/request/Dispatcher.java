@@ -67,6 +67,11 @@ public final class Dispatcher {
         return new Call(caller, request, body, memory, usage);
     }
 
+    /** Creates the call for a request that was parsed earlier. */
+    public Call repeat(Caller caller, Structure request, byte[] body, RequestMemory memory) {
+        return new Call(caller, request, body, memory, usage);
+    }
+
     /** Subjects a parsed request to admission. The caller must end the result. */
     public RequestAdmission requireAdmission(Call call, RequestOrigin origin, Timeline time) {
         return call.requireAdmission(admission, origin, time);

@@ -26,6 +26,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
+import dev.tepui.storage.model.command.WrittenKeys;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
@@ -61,7 +62,7 @@ public final class GroupStateMachine implements StateMachine {
     private final GroupVectors vectors;
     private final PublishedCatalogue catalogue;
     private final ComparedReplica comparison;
-    private final RecentWrites recentWrites = new RecentWrites();
+    private final WriteJournal journal = new WriteJournal();
     private final UnappliedWrites unappliedWrites = new UnappliedWrites();
     private final WrittenHashes writtenHashes = new WrittenHashes();
     private final RecentItemSizes itemSizes = new RecentItemSizes();
@@ -134,14 +135,14 @@ public final class GroupStateMachine implements StateMachine {
             catalogue.loadAll();
             comparison.load();
         }
-        recentWrites.reset(applied.index());
+        journal.reset(applied.index());
     }
 
     private Rules rules(HashOwnership ownership) {
         return new Rules(
                 ownership,
                 new Transition(ownership, this::catalogue),
-                new ReadHandler(ownership, recentWrites, vectors));
+                new ReadHandler(ownership, journal.byItem(), vectors));
     }
 
     @Override
@@ -170,6 +171,7 @@ public final class GroupStateMachine implements StateMachine {
             try (LargeItemPermits.Use use = permits.begin()) {
                 Request request = CommandCodec.decodeRequest(use.admit(entry.command()));
                 writtenHashes.record(request.command());
+                journal.record(request.command(), entry.index());
                 Position position = new Position(entry.index(), entry.term());
                 if (Transition.scansAll(request.command())) {
                     overlay.add(rules.transition().pruneHistory(last.index(), entry.index()));
@@ -215,8 +217,7 @@ public final class GroupStateMachine implements StateMachine {
         if (last != applied) {
             batch.put(Family.META, StoreLayout.applied(shard.group()), AppliedPosition.encode(last));
         }
-        long index = last.index();
-        overlay.keys(Family.ITEMS).forEach(key -> recentWrites.record(key, index));
+        journal.record(overlay.keys(Family.ITEMS), last.index());
         store.write(batch);
         cached.written(batch);
         itemSizes.record(batch);
@@ -241,6 +242,7 @@ public final class GroupStateMachine implements StateMachine {
             if (shard.isCatalogue()) {
                 overlay.add(new RecoveryTransition(new CatalogueRecords(shard.group())).begin(plan, overlay));
             }
+            journal.reset(start.index());
             save(overlay, start);
         }
         return flush();
@@ -278,6 +280,7 @@ public final class GroupStateMachine implements StateMachine {
         splitPreparation.finish(command);
         GroupSplitter.perform(store, ownership, split, position, bootstrap);
         cached.items().clear();
+        journal.reset(position.index());
         // Must happen before the new group can be bootstrapped and written to; see respond.
         rules = rules(ownership.without(split));
         // A repair of the new group could delete files that the snapshot needs.
@@ -371,7 +374,7 @@ public final class GroupStateMachine implements StateMachine {
         cached = new CachedState(store, shard.group(), prefetch.items());
         catalogue.loadAll();
         comparison.load();
-        recentWrites.reset(manifest.position().index());
+        journal.reset(manifest.position().index());
         applied = manifest.position();
         // Again, because another thread may have loaded vectors in the meantime.
         vectors.forget();
@@ -455,6 +458,11 @@ public final class GroupStateMachine implements StateMachine {
     /** Estimates the size of the items that writes to a table currently touch. Thread-safe. */
     public int recentItemBytes(int table) {
         return itemSizes.bytes(table);
+    }
+
+    /** Returns what has been written after an index. Thread-safe. */
+    public WrittenKeys writtenSince(long index) {
+        return journal.since(index, applied.index(), owned());
     }
 
     /** Returns a sample of the most recently written hashes since this process started. */

@@ -1,3 +1,4 @@
+// This file may be long, because it is the one list of all metrics.
 package dev.tepui.storage.node.metrics;
 
 /**
@@ -114,6 +115,14 @@ public enum Metric {
             "table",
             "index",
             "reason"),
+    CACHE_REQUESTS(
+            "tepui_cache_requests_total",
+            "Successful eventually consistent reads of DAX clients. The result is hit, or miss if any item was read"
+                    + " from the table. Requires the cache.",
+            "operation",
+            "result"),
+    CACHE_MEMORY_BYTES("tepui_cache_memory_bytes", "Estimated heap memory of the entries in the DAX cache."),
+    CACHE_MEMORY_LIMIT_BYTES("tepui_cache_memory_limit_bytes", "Heap memory that the DAX cache may use."),
     RETURNED_ITEMS(
             "tepui_returned_items_total",
             "Items returned by Query, Scan, SearchVectors and PartiQL SELECT statements.",

@@ -62,7 +62,7 @@ final class WarmUpApi {
         return Api.handlers(
                         Api.loadModel(),
                         parts,
-                        new Api.Settings(server, null, TrainingRequests.REGION, false, Long.MAX_VALUE, 0))
+                        new Api.Settings(server, null, null, TrainingRequests.REGION, false, Long.MAX_VALUE, 0))
                 .api();
     }
 

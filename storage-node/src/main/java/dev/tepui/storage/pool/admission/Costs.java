@@ -14,6 +14,8 @@ public final class Costs {
     private static final long READ = 25;
     private static final long READ_ITEM = 5;
     private static final int READ_BYTES_PER_MICRO = 250;
+    private static final long HIT = 15;
+    private static final int SENT_BYTES_PER_MICRO = 1_500;
     private static final long LOG_ENTRY = 100;
     private static final long WRITTEN_ITEM = 30;
 
@@ -27,6 +29,11 @@ public final class Costs {
     /** The cost of one request that reads items. */
     public static long ofRead(int items, long bytes) {
         return READ + READ_ITEM * items + bytes / READ_BYTES_PER_MICRO;
+    }
+
+    /** The cost of sending a cached response. */
+    public static long ofHit(long bytes) {
+        return HIT + bytes / SENT_BYTES_PER_MICRO;
     }
 
     /** The cost of one more item in a scan. */

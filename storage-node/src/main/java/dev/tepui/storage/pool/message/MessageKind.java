@@ -19,6 +19,8 @@ public enum MessageKind {
     WRITE_INDEXED(5),
     /** As {@link #READ_EVENTUAL}; a replica that may be stale rejects it. From pool version 2. */
     READ_FRESH(6),
+    /** Asks the leader of a group for the keys written since an index. A cache works without a response. */
+    WRITTEN_KEYS(7),
     /** Asks a member for its identity and whether its pool is bootstrapped. */
     WHO(16),
     /** Asks the leader of a group to remove the sender as a voter. */

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.Request;
+import dev.tepui.storage.model.encoding.WrittenKeysCodec;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
@@ -47,7 +48,8 @@ public final class ForwardedRequests {
                 MessageKind.READ_EVENTUAL,
                 MessageKind.BARRIER,
                 MessageKind.WRITE_INDEXED,
-                MessageKind.READ_FRESH);
+                MessageKind.READ_FRESH,
+                MessageKind.WRITTEN_KEYS);
     }
 
     /** Responds to a message of another member; never blocks, and fails only if the header is truncated. */
@@ -91,6 +93,7 @@ public final class ForwardedRequests {
                             time,
                             leader -> CompletableFuture.completedFuture(Frame.respond(
                                     Status.OK, Frame.indexed(router.local().appliedIndex(group), new byte[0]))));
+                case WRITTEN_KEYS -> writtenSince(group, time, Frame.index(body));
                 default -> rejected("unknown kind of request");
             };
         } catch (IllegalArgumentException garbage) {
@@ -157,6 +160,14 @@ public final class ForwardedRequests {
         return router.local().serves(group) && router.local().mayMiss(group, read, known)
                 ? notLeader(group, router.local().replica(group))
                 : readNear(group, time, read);
+    }
+
+    private CompletionStage<Frame.Response> writtenSince(int group, Timeline time, long index) {
+        return behindBarrier(
+                group,
+                time,
+                leader -> CompletableFuture.completedFuture(Frame.respond(
+                        Status.OK, WrittenKeysCodec.encode(router.local().writtenSince(group, index)))));
     }
 
     private CompletionStage<Frame.Response> readNear(int group, Timeline time, Read read) {

@@ -19,6 +19,7 @@ import java.util.Arrays;
  * WRITE_INDEXED  like WRITE; the index of the entry (8) precedes the reply
  * READ_FRESH     like READ_EVENTUAL, with an index (8) before the read; a replica that may lack an acknowledged
  *                write, or an entry applied elsewhere up to that index, responds with NOT_LEADER
+ * WRITTEN_KEYS   an index (8); the reply is as in WrittenKeysCodec
  * since pool version 14:
  * response: 0x40 + status (1 byte) · ForwardedTimes (24) · body
  * </pre>

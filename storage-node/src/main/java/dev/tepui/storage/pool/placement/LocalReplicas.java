@@ -4,6 +4,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.command.WrittenKeys;
 import java.util.Optional;
 
 /** Access to the replicas on this node. Thread-safe; only {@link #read} may block. */
@@ -24,6 +25,11 @@ public interface LocalReplicas {
      * @param known a log index that some replica of the group has applied
      */
     boolean mayMiss(int group, Read read, long known);
+
+    /** Returns what the local replica has written after an index. */
+    default WrittenKeys writtenSince(int group, long index) {
+        throw new UnsupportedOperationException("these replicas keep no journal");
+    }
 
     /** Returns whether a table or index has provisioned capacity, which gives its requests priority. */
     default boolean isProvisioned(int table) {

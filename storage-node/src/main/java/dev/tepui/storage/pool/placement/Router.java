@@ -8,6 +8,8 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.command.WrittenKeys;
+import dev.tepui.storage.model.encoding.WrittenKeysCodec;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
@@ -188,6 +190,21 @@ public final class Router implements Groups {
                         leader -> leader.readBarrier()
                                 .thenApply(ignored -> parts.local().appliedIndex(group)),
                         Frame::index),
+                deadlineMillis(),
+                Timeline.NONE));
+    }
+
+    /** Returns what a group has written after an index, up to at least a {@link #barrier}. Fails like {@link #read}. */
+    public CompletionStage<WrittenKeys> writtenSince(int group, long index) {
+        return start(new LeaderCall<>(
+                this,
+                group,
+                new LeaderCall.LeaderQuery<>(
+                        MessageKind.WRITTEN_KEYS,
+                        Frame.indexed(index, NO_BYTES),
+                        leader -> leader.readBarrier()
+                                .thenApply(ignored -> parts.local().writtenSince(group, index)),
+                        WrittenKeysCodec::decode),
                 deadlineMillis(),
                 Timeline.NONE));
     }

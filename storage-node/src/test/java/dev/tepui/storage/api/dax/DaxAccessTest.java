@@ -13,10 +13,12 @@ import dev.tepui.storage.api.dax.RawDax.Response;
 import dev.tepui.storage.api.dax.client.ClientSignature;
 import dev.tepui.storage.api.http.AuthenticatingServer;
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,9 +27,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 
 /** Authentication and authorization of DAX requests. */
 class DaxAccessTest {
@@ -37,7 +41,7 @@ class DaxAccessTest {
              "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}]}""";
 
     private final AuthenticatingServer server = new AuthenticatingServer();
-    private final RawDax client = new RawDax(server.accelerate().port(), Duration.ofSeconds(20));
+    private final RawDax client = new RawDax(server.accelerateWithCache().port(), Duration.ofSeconds(20));
 
     @BeforeEach
     void createTable() throws IOException {
@@ -120,6 +124,40 @@ class DaxAccessTest {
         assertThat(event.getString("userAgent")).isEqualTo(ClientSignature.CLIENT);
         assertThat(event.getJsonArray("resources").getJsonObject(0).getString("ARN"))
                 .endsWith("table/orders");
+    }
+
+    @Test
+    void shouldAuthorizeAndAuditAHitLikeAMiss() throws IOException {
+        server.audit.set(Level.DEBUG);
+        client.send(authorisation(), getItem("orders", "1")).readFrame();
+        assertThat(client.send(getItem("orders", "1")).readFrame().codes()).isEmpty();
+
+        server.set(new Rejecting());
+        assertThat(client.send(getItem("orders", "1")).readFrame().error()).isEqualTo("AccessDeniedException");
+
+        assertThat(server.audit.taken())
+                .hasSize(3)
+                .allSatisfy(line -> assertThat(line).contains("GetItem", "table/orders", "requestParameters"));
+    }
+
+    @Test
+    void shouldAuthorizeThePlanOfAHitWithTheCurrentTable() throws IOException {
+        client.send(authorisation(), getItem("orders", "1")).readFrame();
+        server.signed(AuthenticatingServer.ROOT, "TagResource", """
+                {"ResourceArn": "arn:aws:dynamodb:us-east-1:000000000000:table/orders",
+                 "Tags": [{"Key": "level", "Value": "secret"}]}""");
+        List<ItemPlan> asked = new CopyOnWriteArrayList<>();
+        server.set((call, entry) -> CompletableFuture.completedFuture(plans -> {
+            asked.addAll(plans);
+            return CompletableFuture.failedFuture(ApiError.of(ApiError.Type.ACCESS_DENIED, "no"));
+        }));
+
+        assertThat(client.send(getItem("orders", "1")).readFrame().error()).isEqualTo("AccessDeniedException");
+
+        assertThat(asked).singleElement().satisfies(plan -> {
+            assertThat(plan.partitionKeys()).isEqualTo(List.of(List.of(new AttributeValue.S("1"))));
+            assertThat(plan.table().definition().options().tags()).hasSize(1);
+        });
     }
 
     /** Attribute lists are kept forever, so a client without write access could otherwise use up their space. */

@@ -117,6 +117,11 @@ public final class AuthenticatingServer implements AutoCloseable {
         return server.accelerate();
     }
 
+    /** Like {@link #accelerate}, with a cache. */
+    public DaxServer accelerateWithCache() {
+        return server.accelerateWithCache();
+    }
+
     /** The headers that sign a request with the account's root key. */
     Map<String, String> signature(String service, String target, String body) {
         return signature(ROOT, service, target, body);

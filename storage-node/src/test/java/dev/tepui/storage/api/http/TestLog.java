@@ -16,7 +16,7 @@ public final class TestLog extends LegacyAbstractLogger {
     private final transient Queue<String> lines = new ConcurrentLinkedQueue<>();
     private volatile Level level = Level.INFO;
 
-    void set(Level lowest) {
+    public void set(Level lowest) {
         level = lowest;
     }
 

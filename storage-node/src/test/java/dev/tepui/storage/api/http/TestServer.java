@@ -7,6 +7,7 @@ import dev.tepui.storage.api.access.AuditLog;
 import dev.tepui.storage.api.access.RecentDenials;
 import dev.tepui.storage.api.backup.BackupOperations;
 import dev.tepui.storage.api.bulk.BulkOperations;
+import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.dax.CatalogueAttributeLists;
 import dev.tepui.storage.api.dax.CatalogueKeySchemas;
@@ -64,6 +65,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,6 +74,9 @@ import java.util.stream.Stream;
 public final class TestServer implements AutoCloseable {
     /** A response that was reported to the observer. */
     public record Responded(String operation, String table, String result) {}
+
+    /** The freshness bound of {@link #accelerateWithCache}. */
+    public static final long STALENESS_MILLIS = 1_000;
 
     private static final String HOST = "127.0.0.1";
     private static final String REGION = "us-east-1";
@@ -103,7 +108,9 @@ public final class TestServer implements AutoCloseable {
 
     private final RequestBudget largeRequests;
     private final ApiServer server;
-    private final DaxServer accelerator;
+    private final Function<ResponseCache, DaxServer> accelerators;
+    private final ResponseCache cache;
+    private DaxServer accelerator;
     private volatile int version = PoolVersion.NEWEST;
 
     /** Behaves like the scheduler of a stopping process: it never runs a task. */
@@ -229,7 +236,9 @@ public final class TestServer implements AutoCloseable {
                         observer,
                         largeRequests,
                         new MultiRegionEndpoint("us-east-1", RegionLink.NONE)));
-        accelerator = new DaxServer(
+        cache = new ResponseCache(
+                new ResponseCache.Settings(STALENESS_MILLIS, 1 << 20), operations.tables(), pool::writtenSince, time);
+        accelerators = cacheOrNull -> new DaxServer(
                 vertx,
                 new DaxServer.Parts(
                         config,
@@ -238,7 +247,9 @@ public final class TestServer implements AutoCloseable {
                         observer,
                         largeRequests,
                         new NameResolver(new CatalogueKeySchemas(pool), new CatalogueAttributeLists(pool, pool)),
-                        new DaxEndpoints(MEMBERS::members, MEMBERS.members().getFirst(), new ClosedScheduler())));
+                        new DaxEndpoints(MEMBERS::members, MEMBERS.members().getFirst(), new ClosedScheduler()),
+                        cacheOrNull));
+        accelerator = accelerators.apply(null);
         server.start().toCompletableFuture().join();
     }
 
@@ -251,6 +262,12 @@ public final class TestServer implements AutoCloseable {
     public DaxServer accelerate() {
         accelerator.start().toCompletableFuture().join();
         return accelerator;
+    }
+
+    /** Like {@link #accelerate}, with a cache whose clock is {@link #admissionTime}. */
+    public DaxServer accelerateWithCache() {
+        accelerator = accelerators.apply(cache);
+        return accelerate();
     }
 
     /** The server's admission, whose clock is {@link #admissionTime}. */

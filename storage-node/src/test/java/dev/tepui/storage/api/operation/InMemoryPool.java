@@ -22,6 +22,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
+import dev.tepui.storage.model.command.WrittenKeys;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -200,6 +201,11 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
     private synchronized void settleAll() {
         List.copyOf(machines.get(Replica.CATALOGUE).catalogue().tables().keySet())
                 .forEach(this::settle);
+    }
+
+    /** What a group has written after an index. */
+    public CompletionStage<WrittenKeys> writtenSince(int group, long index) {
+        return respond(() -> machines.get(group).writtenSince(index));
     }
 
     /** For each read so far, whether it was consistent. */

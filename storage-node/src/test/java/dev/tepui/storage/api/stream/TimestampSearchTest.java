@@ -2,6 +2,7 @@ package dev.tepui.storage.api.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.api.operation.CacheUse;
 import dev.tepui.storage.api.operation.MeteredReads;
 import dev.tepui.storage.api.operation.ReadMemoryAllowance;
 import dev.tepui.storage.model.changelog.Captures;
@@ -62,7 +63,8 @@ class TimestampSearchTest {
         int entries = 20_000;
         Log log = new Log(entries);
         log.lags = false;
-        TimestampSearch search = new TimestampSearch(new MeteredReads(log, ReadMemoryAllowance.UNLIMITED), 100, 8);
+        TimestampSearch search =
+                new TimestampSearch(new MeteredReads(log, CacheUse.NONE, ReadMemoryAllowance.UNLIMITED), 100, 8);
         for (int round = 0; round < 50; round++) {
             long millis = random.nextInt(entries - 100) * 1_000L;
             log.reads = 0;
@@ -101,7 +103,9 @@ class TimestampSearchTest {
 
     private ShardIterator advance(Log log, ShardIterator iterator, boolean passesTrimmed) {
         return new TimestampSearch(
-                        new MeteredReads(log, ReadMemoryAllowance.UNLIMITED), random.nextInt(1, 9), PAGES_MAX)
+                        new MeteredReads(log, CacheUse.NONE, ReadMemoryAllowance.UNLIMITED),
+                        random.nextInt(1, 9),
+                        PAGES_MAX)
                 .advance(iterator, passesTrimmed)
                 .toCompletableFuture()
                 .join();

@@ -7,6 +7,7 @@ import dev.tepui.storage.simulation.kernel.Trace;
 import dev.tepui.storage.task.OperationalException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -23,11 +24,35 @@ public final class Client {
     private final EventLoop loop;
     private final SimulatedAccount account;
 
+    private final boolean usesCache;
+
+    /** Null if each request goes to a random member. */
+    private final SimulatedMember connected;
+
     Client(World world, SimulatedPool pool, SimulatedAccount account) {
+        this(world, pool, account, false, null);
+    }
+
+    private Client(
+            World world, SimulatedPool pool, SimulatedAccount account, boolean usesCache, SimulatedMember connected) {
+        this.usesCache = usesCache;
+        this.connected = connected;
         this.account = account;
         this.world = world;
         this.pool = pool;
         loop = world.loop;
+    }
+
+    /** Returns a client whose requests pass through the cache, as those of DAX clients do. */
+    public Client throughCache() {
+        return new Client(world, pool, account, true, connected);
+    }
+
+    /** Returns a client that sends all requests to the same member. */
+    public Client onOneMember() {
+        Optional<SimulatedMember> member =
+                world.await("a member that listens", pool::anyListening, Optional::isPresent);
+        return new Client(world, pool, account, usesCache, member.orElseThrow());
     }
 
     public SimulatedAccount account() {
@@ -86,7 +111,7 @@ public final class Client {
     }
 
     private Response attempt(String operation, String json, Invocation invocationOrNull) {
-        SimulatedMember member = pool.anyListening().orElse(null);
+        SimulatedMember member = connected == null ? pool.anyListening().orElse(null) : connected;
         SimulatedListeners ports = member == null ? null : member.ports();
         long sentMicros = loop.nowMicros();
         Response response = world.links
@@ -94,12 +119,13 @@ public final class Client {
                         loop.main(),
                         member == null ? null : member.process(),
                         TIMEOUT_MILLIS,
-                        () -> ports.isListening()
+                        () -> ports != null && ports.isListening()
                                 ? ports.call(
                                         operation,
                                         json,
                                         invocationOrNull,
-                                        world.setup.isShared() ? account.signer() : null)
+                                        world.setup.isShared() ? account.signer() : null,
+                                        usesCache ? () -> loop.reach(Situation.CACHE_HIT) : null)
                                 : CompletableFuture.failedFuture(new OperationalException("the port is closed")))
                 .exceptionally(Response::of)
                 .join();

@@ -4,6 +4,7 @@ import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.Authentication;
 import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.api.access.signature.RequestHead;
+import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.http.ApiServer;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Invocation;
@@ -15,6 +16,7 @@ import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.node.Endpoints;
 import dev.tepui.storage.node.Listeners;
 import dev.tepui.storage.node.admin.AdminCall;
@@ -30,6 +32,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +45,9 @@ final class SimulatedListeners implements Listeners {
         this.endpoints = endpoints;
     }
 
-    CompletionStage<Response> call(String operation, String json, Invocation invocation, TestSigner signerOrNull) {
+    /** {@code onHit} is null for a request that bypasses the cache. */
+    CompletionStage<Response> call(
+            String operation, String json, Invocation invocation, TestSigner signerOrNull, Runnable onHit) {
         ApiServer.Parts api = endpoints.api().api();
         Operations.Entry entry = api.dispatcher().named(operation);
         Caller peer = new Caller(Principal.Anonymous.INSTANCE, "pool", null, false);
@@ -64,21 +69,40 @@ final class SimulatedListeners implements Listeners {
                                     call, RequestOrigin.REMOTE, new Timeline(endpoints.scheduler()::nowNanos));
                     api.dispatcher().identify(call, invocation);
                     return check.permit(call, entry)
-                            .thenCompose(permitted -> entry.operation().handle(call))
+                            .thenCompose(permitted ->
+                                    onHit == null ? execute(entry, call) : executeWithCache(entry, call, onHit))
                             .whenComplete((response, failure) -> admission.end(failure == null, Ticket::release));
                 })
-                .thenApply(response -> respond(200, response))
+                .thenApply(response -> Response.of(200, response))
                 .exceptionally(failure -> {
                     ApiError error = Dispatcher.toError(failure, operation, "simulated");
-                    return respond(error.type().status(), out -> Dispatcher.write(out, error, operation));
+                    return Response.of(error.type().status(), encode(out -> Dispatcher.write(out, error, operation)));
                 })
                 .whenComplete((response, failure) -> memory.release());
     }
 
-    private static Response respond(int status, Operation.ResponseBody body) {
+    private static CompletionStage<byte[]> execute(Operations.Entry entry, Call call) {
+        return entry.operation().handle(call).thenApply(SimulatedListeners::encode);
+    }
+
+    /** Takes the steps of the DAX server, with JSON as the protocol. */
+    private CompletionStage<byte[]> executeWithCache(Operations.Entry entry, Call call, Runnable onHit) {
+        ResponseCache cache = endpoints.api().cache().orElseThrow();
+        Bytes request = cache.caches(entry.name()) ? new Bytes(call.body()) : null;
+        ResponseCache.Hit hit = request == null ? null : cache.find(call.account(), entry.name(), request);
+        if (hit != null) {
+            onHit.run();
+            return cache.serve(call, hit);
+        }
+        Supplier<CompletionStage<ResponseCache.Encoded>> execution =
+                () -> execute(entry, call).thenApply(response -> new ResponseCache.Encoded(response, response, 0));
+        return cache.execute(call, entry.name(), request, Runnable::run, execution);
+    }
+
+    private static byte[] encode(Operation.ResponseBody body) {
         JsonText out = new JsonText();
         body.write(out);
-        return Response.of(status, out.toBytes());
+        return out.toBytes();
     }
 
     CompletionStage<AdminResponse> admin(String method, String path, String json, String fenceOrNull) {

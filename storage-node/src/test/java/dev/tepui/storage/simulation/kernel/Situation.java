@@ -52,5 +52,6 @@ public enum Situation {
     CAPACITY_SCALED,
     CAPACITY_FOLLOWED_LOAD,
     TENANT_SUSPENDED,
+    CACHE_HIT,
     POOL_UPGRADED
 }

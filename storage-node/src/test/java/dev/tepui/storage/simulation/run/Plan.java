@@ -3,8 +3,10 @@ package dev.tepui.storage.simulation.run;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.cluster.Setup;
+import dev.tepui.storage.simulation.workload.CachedReads;
 import dev.tepui.storage.simulation.workload.Feature;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,12 +59,17 @@ record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault
     /** An upgrade begins with the format version of a release. Half of the seeds archive every second. */
     Setup setup() {
         int released = seed % 3 == 0 ? PoolFeature.VECTOR_INDEXES.since() : PoolFeature.MIGRATION.since();
+        Map<String, String> variables = new HashMap<>(seed % 2 == 0 ? Map.of() : Map.of("TEPUI_ARCHIVE_SECONDS", "1"));
+        if (features.contains(Feature.CACHE)) {
+            variables.put("TEPUI_ACCELERATOR", "true");
+            variables.put("TEPUI_CACHE_STALENESS_MILLIS", Long.toString(CachedReads.BOUND_MILLIS));
+        }
         return new Setup(
                 features.contains(Feature.REGIONS) ? 2 : 1,
                 1,
                 groups,
                 features.contains(Feature.UPGRADE) ? released : PoolVersion.NEWEST,
-                seed % 2 == 0 ? Map.of() : Map.of("TEPUI_ARCHIVE_SECONDS", "1"),
+                variables,
                 features.contains(Feature.ACCOUNTS));
     }
 

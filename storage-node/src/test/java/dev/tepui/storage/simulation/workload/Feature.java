@@ -31,7 +31,8 @@ public enum Feature {
     OVERLOAD(Overload::new),
     UPGRADE(Upgrade::new),
     MEMBER_CHANGES(MemberChanges::new),
-    ACCOUNTS(Neighbours::new);
+    ACCOUNTS(Neighbours::new),
+    CACHE(CachedReads::new);
 
     private final Function<Scenario, Workload> workload;
 

@@ -31,6 +31,9 @@ final class Ledger {
 
     /** {@code attributes} are further members of the item. */
     void add(String attributes) {
+        if (scenario.has(Feature.CACHE)) {
+            CachedReads.fill(client, table);
+        }
         String key = scenario.newId("entry-");
         Response response = client.once(
                 "PutItem",
@@ -61,9 +64,16 @@ final class Ledger {
     }
 
     void check() {
-        Set<String> found = new TreeSet<>(tables.scan(table).keySet());
-        found.removeAll(unknown);
-        assertThat(found).as("the items of " + table).isEqualTo(acknowledged);
+        check(tables.scan(table).keySet(), "the items of ");
+        if (scenario.has(Feature.CACHE)) {
+            check(CachedReads.scan(scenario, client, table).keySet(), "the cached items of ");
+        }
         tables.checkIndexes(table);
+    }
+
+    private void check(Set<String> keys, String description) {
+        Set<String> found = new TreeSet<>(keys);
+        found.removeAll(unknown);
+        assertThat(found).as(description + table).isEqualTo(acknowledged);
     }
 }

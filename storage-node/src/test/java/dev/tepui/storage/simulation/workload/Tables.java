@@ -14,6 +14,11 @@ import java.util.TreeMap;
 public final class Tables {
     private static final int PAGE_ITEMS = 40;
 
+    static final String EVENTUAL = "'ConsistentRead': false";
+
+    /** The first request of a {@link #scan} with {@link #EVENTUAL}, for a table name. */
+    static final String FIRST_PAGE = "{'TableName': '%s', 'Limit': " + PAGE_ITEMS + ", " + EVENTUAL + "}";
+
     private final World world;
     private final Client client;
 

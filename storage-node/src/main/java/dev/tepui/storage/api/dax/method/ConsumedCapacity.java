@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.dax.method;
 
 import dev.tepui.storage.api.dax.cbor.CborWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -8,7 +9,7 @@ import java.util.Map;
  * Encodes consumed capacity in DAX responses. All methods read it from the operation's response, as parsed by
  * {@link ResponseTree}.
  */
-final class ConsumedCapacity {
+public final class ConsumedCapacity {
     private static final int IN_RESULT = 1;
     private static final int TABLE_NAME = 4;
     private static final int TABLE = 5;
@@ -19,6 +20,29 @@ final class ConsumedCapacity {
     private static final List<String> UNITS = List.of("CapacityUnits", "ReadCapacityUnits", "WriteCapacityUnits");
 
     private ConsumedCapacity() {}
+
+    /** A copy of a response that reports no units; the response itself if the client did not request them. */
+    public static Map<String, Object> withoutUnits(Map<String, Object> response) {
+        if (!response.containsKey("ConsumedCapacity")) {
+            return response;
+        }
+        Map<String, Object> free = new LinkedHashMap<>(response);
+        free.compute("ConsumedCapacity", (name, capacity) -> zeroed(capacity));
+        return free;
+    }
+
+    private static Object zeroed(Object value) {
+        return switch (value) {
+            case Double units -> 0.0;
+            case List<?> tables -> tables.stream().map(ConsumedCapacity::zeroed).toList();
+            case Map<?, ?> members -> {
+                Map<Object, Object> copy = new LinkedHashMap<>(members);
+                copy.replaceAll((name, member) -> zeroed(member));
+                yield copy;
+            }
+            default -> value;
+        };
+    }
 
     /** Writes the entry of a result map; nothing if the client did not request it. */
     static void write(Map<String, Object> response, CborWriter result) {

@@ -1,7 +1,9 @@
 package dev.tepui.storage.api.operation.item;
 
+import dev.tepui.storage.api.operation.CacheUse.Found;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Capacity;
+import dev.tepui.storage.api.operation.CapacityAdmission;
 import dev.tepui.storage.api.operation.CapacityUnits;
 import dev.tepui.storage.api.operation.ExpressionParameters;
 import dev.tepui.storage.api.operation.ItemPlan;
@@ -103,7 +105,10 @@ public final class BatchGetItem implements Operation {
                         List<Part> parts = parts(wanted, outcomes);
                         for (int i = 0; i < parts.size(); i++) {
                             Part part = parts.get(i);
-                            call.recordRead(found.get(i), part.units(), part.processed);
+                            call.recordRead(found.get(i), part.units(), part.charged);
+                            if (!part.unprocessed.isEmpty()) {
+                                call.cache().recordIncomplete();
+                            }
                         }
                         return out -> write(out, parts, capacity);
                     });
@@ -130,49 +135,53 @@ public final class BatchGetItem implements Operation {
         return wanted;
     }
 
-    private List<Supplier<CompletionStage<Bytes>>> calls(Call call, List<TableRead> tableReads) {
+    private List<Supplier<CompletionStage<Found>>> calls(Call call, List<TableRead> tableReads) {
         MeteredReads reads = call.reads(groups);
-        List<Supplier<CompletionStage<Bytes>>> calls = new ArrayList<>();
+        List<Supplier<CompletionStage<Found>>> calls = new ArrayList<>();
         for (TableRead read : tableReads) {
-            TableAccess table = read.table();
-            ReadOptions options = read.options();
-            for (ItemKey itemKey : read.keys()) {
-                calls.add(() -> {
-                    table.admission().beginRead(call, null, itemKey.key());
-                    return reads.read(groups.groupOf(itemKey.hash()), new Read.GetItem(itemKey), options.consistent())
-                            .thenApply(reply -> {
-                                Bytes item = GetItem.item(reply);
-                                if (table.admission().countsKeys(null)) {
-                                    table.admission().countAccess(null, itemKey.key(), options.units(item));
-                                }
-                                return item;
-                            });
-                });
-            }
+            read.keys().forEach(key -> calls.add(() -> find(call, reads, read, key)));
         }
         return calls;
     }
 
+    private CompletionStage<Found> find(Call call, MeteredReads reads, TableRead read, ItemKey key) {
+        CapacityAdmission admission = read.table().admission();
+        ReadOptions options = read.options();
+        return call.cache()
+                .find(key, () -> {
+                    admission.beginRead(call, null, key.key());
+                    return reads.read(groups.groupOf(key.hash()), new Read.GetItem(key), options.consistent())
+                            .thenApply(GetItem::item);
+                })
+                .thenApply(found -> {
+                    if (admission.countsKeys(null)) {
+                        admission.countAccess(null, key.key(), options.units(found.item()));
+                    }
+                    return found;
+                });
+    }
+
     /** As many reads as are certain to fit, plus one, because discarded reads waste memory. */
-    private static int room(List<Batch.Outcome<Bytes>> outcomes) {
+    private static int room(List<Batch.Outcome<Found>> outcomes) {
         long bytes = outcomes.stream().mapToLong(BatchGetItem::size).sum();
         return bytes >= RESPONSE_MAX_BYTES ? 0 : (int) ((RESPONSE_MAX_BYTES - bytes) / ItemSize.ITEM_MAX_BYTES) + 1;
     }
 
-    private static long size(Batch.Outcome<Bytes> outcome) {
-        return outcome.value() == null ? 0 : ItemCodec.sizeBytes(outcome.value().array());
+    private static long size(Batch.Outcome<Found> outcome) {
+        Bytes item = outcome.failed() ? null : outcome.value().item();
+        return item == null ? 0 : ItemCodec.sizeBytes(item.array());
     }
 
     /** Assigns the outcomes to the tables of their keys. */
-    private static List<Part> parts(List<RequestedKey> wanted, List<Batch.Outcome<Bytes>> outcomes) {
+    private static List<Part> parts(List<RequestedKey> wanted, List<Batch.Outcome<Found>> outcomes) {
         List<Part> parts = new ArrayList<>();
-        Iterator<Batch.Outcome<Bytes>> next = outcomes.iterator();
+        Iterator<Batch.Outcome<Found>> next = outcomes.iterator();
         long bytes = 0;
         for (RequestedKey ofTable : wanted) {
             Part part = new Part(ofTable);
             parts.add(part);
             for (Map<String, AttributeValue> key : ofTable.keys()) {
-                Batch.Outcome<Bytes> outcome = next.hasNext() ? next.next() : null;
+                Batch.Outcome<Found> outcome = next.hasNext() ? next.next() : null;
                 bytes += outcome == null ? 0 : size(outcome);
                 // Once the response is full, all remaining keys are left unprocessed.
                 boolean processed = outcome != null && !outcome.failed() && bytes <= RESPONSE_MAX_BYTES;
@@ -206,18 +215,20 @@ public final class BatchGetItem implements Operation {
         private final List<Bytes> items = new ArrayList<>();
         private final List<Map<String, AttributeValue>> unprocessed = new ArrayList<>();
         private double units;
-        private int processed;
+        /** The number of items that were read from the table. */
+        private int charged;
 
         Part(RequestedKey wanted) {
             this.wanted = wanted;
         }
 
-        /** {@code item} is null if no item has that key. */
-        void take(Bytes item) {
-            processed++;
-            units += wanted.options().units(item);
-            if (item != null) {
-                items.add(item);
+        void take(Found found) {
+            if (!found.isCached()) {
+                charged++;
+                units += wanted.options().units(found.item());
+            }
+            if (found.item() != null) {
+                items.add(found.item());
             }
         }
 

@@ -122,6 +122,7 @@ public record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conf
     CompletionStage<Reply> submit(Call call, TableAccess table, Command.OfItem command) {
         call.checkAuthorized();
         table.checkWritable();
+        call.cache().recordWrites(List.of(command));
         if (!table.admission().metersWrites()) {
             return write(call, command);
         }
@@ -155,6 +156,7 @@ public record ItemWriter(TableLookup tables, Groups groups, ConflictRetries conf
             Call call, List<TableAccess> tables, List<Command.OfItem> commands) {
         call.checkAuthorized();
         tables.forEach(TableAccess::checkWritable);
+        call.cache().recordWrites(commands);
         if (tables.stream().noneMatch(table -> table.admission().metersWrites())) {
             return writeAll(call, commands);
         }

@@ -124,6 +124,7 @@ public final class Operations {
     public record Entry(String name, String target, Shape shape, Operation operation) {}
 
     private final PoolVersion poolVersion;
+    private final TableLookup lookup;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
     /**
@@ -135,7 +136,7 @@ public final class Operations {
         poolVersion = environment.poolVersion();
         TableDescription description =
                 new TableDescription(environment.poolTime()::timestampMillis, environment.encryption());
-        TableLookup lookup = new TableLookup(
+        lookup = new TableLookup(
                 environment.tables(),
                 environment.collectionMaxBytes(),
                 environment.poolVersion(),
@@ -198,6 +199,11 @@ public final class Operations {
     /** Whether the pool can deduplicate client retries, which requires all members to support the command for it. */
     public boolean deduplicatesRetries() {
         return poolVersion.supports(PoolFeature.RETRY_DEDUPLICATION);
+    }
+
+    /** The lookup that the operations use. */
+    public TableLookup tables() {
+        return lookup;
     }
 
     /** All operations. */

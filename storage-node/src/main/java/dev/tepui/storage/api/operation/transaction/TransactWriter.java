@@ -91,6 +91,7 @@ public record TransactWriter(TableLookup tables, Groups groups, Transactions tra
         tablesOf.forEach(TableAccess::checkWritable);
         List<Command.OfItem> commands =
                 placed.stream().map(ResolvedAction::command).toList();
+        call.cache().recordWrites(commands);
         WriteAdmission admission = new WriteAdmission(call, groups, 2);
         return admission
                 .beginAll(tablesOf, commands)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.storage.api.operation.CacheUse;
 import dev.tepui.storage.api.operation.CapacityAdmission;
 import dev.tepui.storage.api.operation.IndexAccess;
 import dev.tepui.storage.api.operation.MeteredReads;
@@ -143,7 +144,7 @@ class BaseItemFetcherTest {
 
     private CompletableFuture<PageReader.Page> fetch(PageReader.Page entries, boolean consistent) {
         KeyCodec.Range range = KeyCodec.hashes(0, 0xFFFF);
-        return new BaseItemFetcher(new MeteredReads(server.pool(), ReadMemoryAllowance.UNLIMITED))
+        return new BaseItemFetcher(new MeteredReads(server.pool(), CacheUse.NONE, ReadMemoryAllowance.UNLIMITED))
                 .fetch(
                         new PageReader.PageSpec(
                                 index,
