@@ -191,7 +191,7 @@ final class RegisterMachine implements StateMachine {
     public StateExport export() {
         if (failExportWith != null) {
             hasFailedExport = true;
-throw failExportWith;
+            throw failExportWith;
         }
         Position position;
         StringBuilder text = new StringBuilder();
