@@ -58,6 +58,28 @@ final class BillOfMaterials {
         return present(parse(mavenBill).getComponents(), jars);
     }
 
+    /** Writes Maven's SBOM of a program with all dependencies of one of its libraries, even those that it excludes. */
+    static Path merge(Path program, Path library, Path target) {
+        Bom merged = parse(program);
+        Map<String, Component> components = new TreeMap<>();
+        Map<String, Dependency> dependencies = new TreeMap<>();
+        for (Bom each : List.of(merged, parse(library))) {
+            each.getComponents().forEach(component -> components.put(component.getBomRef(), component));
+            each.getDependencies().forEach(dependency -> dependencies.put(dependency.getRef(), dependency));
+        }
+        merged.setComponents(List.copyOf(components.values()));
+        merged.setDependencies(List.copyOf(dependencies.values()));
+        return Staging.write(target, json(merged));
+    }
+
+    private static String json(Bom bom) {
+        try {
+            return BomGeneratorFactory.createJson(Version.VERSION_16, bom).toJsonString();
+        } catch (GeneratorException e) {
+            throw new IllegalStateException("cannot write a bill of materials", e);
+        }
+    }
+
     private static Bom parse(Path file) {
         try {
             return new JsonParser().parse(file.toFile());
@@ -83,13 +105,9 @@ final class BillOfMaterials {
             bom.getMetadata().setTimestamp(null);
             String digest = "sha256:" + sha256(subject);
             bom.setSerialNumber("urn:uuid:" + UUID.nameUUIDFromBytes(digest.getBytes(StandardCharsets.UTF_8)));
-            Files.writeString(
-                    target,
-                    BomGeneratorFactory.createJson(Version.VERSION_16, bom).toJsonString());
+            Files.writeString(target, json(bom));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (GeneratorException e) {
-            throw new IllegalStateException("cannot write the bill of materials of " + subject.getName(), e);
         }
     }
 

@@ -65,7 +65,10 @@ final class StorageNodeImage {
                 environment(checkout),
                 Set.of(8000, 8010, 8020),
                 listed,
-                checkout.built("cli/target/bom.json"));
+                BillOfMaterials.merge(
+                        checkout.built("cli/target/bom.json"),
+                        checkout.built("storage-node/target/bom.json"),
+                        work.resolve("bom.json")));
     }
 
     private static Map<String, String> environment(Checkout checkout) {

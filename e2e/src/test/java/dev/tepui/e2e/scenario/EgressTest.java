@@ -75,7 +75,7 @@ class EgressTest {
                 + Files.readString(outside.caFile()).indent(4);
     }
 
-    /** The variables are those that Azure's webhook would add. */
+    /** The variables are those that Azure's webhook adds. "/." keeps the local kubelet from remapping the path. */
     private String pool(URI azurite) throws IOException {
         return """
                 apiVersion: tepui.dev/v1alpha1
@@ -96,7 +96,7 @@ class EgressTest {
                         - {name: AZURE_CLIENT_ID, value: client}
                         - {name: AZURE_TENANT_ID, value: tenant}
                         - {name: AZURE_AUTHORITY_HOST, value: "%s/"}
-                        - {name: AZURE_FEDERATED_TOKEN_FILE, value: "%s"}
+                        - {name: AZURE_FEDERATED_TOKEN_FILE, value: "/.%s"}
                 """.formatted(
                         outside.proxy(),
                         azurite,

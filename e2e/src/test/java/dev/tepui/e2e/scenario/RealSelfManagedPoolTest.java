@@ -19,15 +19,18 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * Leaves a default pool alone on real Kubernetes, with only the chart and Tables. The test is the cluster's storage
- * driver. It takes 50 minutes, 30 of which pass before the pool scales in, and 10 GB of memory for the volumes.
+ * driver. It takes 50 minutes, 30 of which pass before the pool scales in, and 10 GB of disk for the volumes.
  */
 class RealSelfManagedPoolTest {
     private static final int FIRST_VOLUME_MIB = 512;
     private static final int ITEM_BYTES = 32 << 10;
     private static final int ITEMS = 5 * FIRST_VOLUME_MIB * ((1 << 20) / ITEM_BYTES);
 
-    /** 4 MiB per second fill the first volume as fast as 80 MiB per second fill one of the default size. */
-    private static final int ITEMS_PER_SECOND = 128;
+    /** 1.5 MiB per second fill the first volume as fast as 30 MiB per second fill one of the default size. */
+    private static final int FIRST_ITEMS_PER_SECOND = 48;
+
+    /** The rate once the first volume's size has been written. */
+    private static final int ITEMS_PER_SECOND = 160;
 
     private static final String CLASS = """
             apiVersion: storage.k8s.io/v1
@@ -92,11 +95,16 @@ class RealSelfManagedPoolTest {
     }
 
     private static void write(DynamoDbClient client) {
+        write(client, 0, ITEMS / 5, FIRST_ITEMS_PER_SECOND);
+        write(client, ITEMS / 5, ITEMS, ITEMS_PER_SECOND);
+    }
+
+    private static void write(DynamoDbClient client, int from, int to, int perSecond) {
         long start = System.nanoTime();
-        for (int second = 0; second < ITEMS / ITEMS_PER_SECOND; second++) {
-            long due = start + TimeUnit.SECONDS.toNanos(second);
+        for (int first = from; first < to; first += perSecond) {
+            long due = start + TimeUnit.SECONDS.toNanos((first - from) / perSecond);
             await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20)).until(() -> System.nanoTime() >= due);
-            IntStream.range(second * ITEMS_PER_SECOND, (second + 1) * ITEMS_PER_SECOND)
+            IntStream.range(first, Math.min(to, first + perSecond))
                     .parallel()
                     .forEach(n ->
                             client.putItem(put -> put.tableName("documents").item(item(n))));

@@ -13,6 +13,7 @@ import java.security.Provider;
 import java.security.Security;
 import java.util.Arrays;
 import javax.net.ssl.ManagerFactoryParameters;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.TrustManagerFactorySpi;
@@ -53,6 +54,10 @@ final class TrustBundle extends Provider {
         TrustBundle bundle = new TrustBundle(file);
         Security.addProvider(bundle);
         Security.setProperty("ssl.TrustManagerFactory.algorithm", ALGORITHM);
+        // The JDK initializes its own default context with a key store, which would exclude the bundle.
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[] {new ReloadingTrustManager(bundle::latest)}, null);
+        SSLContext.setDefault(context);
     }
 
     private X509ExtendedTrustManager standard(KeyStore storeOrNull) throws KeyStoreException, NoSuchAlgorithmException {

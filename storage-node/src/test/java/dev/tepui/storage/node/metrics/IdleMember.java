@@ -2,6 +2,7 @@ package dev.tepui.storage.node.metrics;
 
 import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
@@ -67,6 +68,8 @@ final class IdleMember {
                         new MigrationMetrics(List::of, () -> 0),
                         new StoppedGroupMetrics(List::of),
                         integrity(),
+                        new CacheMetrics(
+                                new ResponseCache(new ResponseCache.Settings(1_000, 1), null, null, new VirtualTime())),
                         new TaskMetrics(List::of))
                 .forEach(registry::register);
         ProcessMetrics.register(registry);
