@@ -28,6 +28,9 @@
   <logger name="com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage" level="ERROR"/>
   <!-- Warns of every late response to a former leader. -->
   <logger name="com.alipay.sofa.jraft.util.ThreadId" level="ERROR"/>
+  <!-- These log every retry as an error, and the object store reports the final one. -->
+  <logger name="com.azure" level="OFF"/>
+  <logger name="com.microsoft" level="OFF"/>
   <logger name="io.netty" level="WARN"/>
   <!-- Warns, with a stack trace, when a handshake fails on a connection that is closed already. -->
   <logger name="io.netty.channel.DefaultChannelPipeline" level="ERROR"/>

@@ -1,5 +1,8 @@
 package dev.tepui.storage.archive.objectstore.azure;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import com.azure.core.util.SharedExecutorService;
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
 import com.azure.core.util.Configuration;
@@ -32,7 +35,20 @@ public final class AzureAccount implements StoreAccount {
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(200);
     private static final Duration BACKOFF_MAX = Duration.ofSeconds(2);
 
-    private final String name;
+    /** The library's tasks block, so they need more threads than requests are in flight. */
+    private static final int THREADS_MAX = 64;
+
+    static {
+        // A shutdown hook stops the library's own executor, which would prevent the final archiving.
+        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
+                THREADS_MAX, Thread.ofVirtual().name("azure").factory());
+        executor.setKeepAliveTime(1, TimeUnit.MINUTES);
+        executor.allowCoreThreadTimeOut(true);
+        executor.setRemoveOnCancelPolicy(true);
+        SharedExecutorService.getInstance().setExecutorService(executor);
+    }
+
+private final String name;
     private final URI endpoint;
     private final Timeouts timeouts;
     private final CredentialFile<BlobServiceClient> ofKey;
