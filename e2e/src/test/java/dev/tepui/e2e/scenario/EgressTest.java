@@ -65,6 +65,7 @@ class EgressTest {
                 drill.assertOrdersRecovered(client);
             }
             assertThat(outside.proxyLog()).contains("CONNECT " + azurite.getAuthority());
+            assertThat(outside.logins()).as("members reuse their token").isBetween(2, 20);
         } finally {
             TotalLossTest.delete(cluster.cluster().client(), namespace);
         }

@@ -1,5 +1,6 @@
 package dev.tepui.e2e.scenario;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -50,7 +51,8 @@ final class OutsideWorld implements AutoCloseable {
     private final Path directory;
     private final int proxyPort = Ports.allocate();
     private final Set<String> paths = ConcurrentHashMap.newKeySet();
-    private final List<ChildProcess> processes = new ArrayList<>();
+    private final AtomicInteger logins = new AtomicInteger();
+private final List<ChildProcess> processes = new ArrayList<>();
     private final SSLContext tls;
     private final HttpsServer server;
 
@@ -141,7 +143,12 @@ final class OutsideWorld implements AutoCloseable {
         }
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
+    /** The number of tokens that have been issued. */
+    int logins() {
+        return logins.get();
+    }
+
+private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1);
             String path = exchange.getRequestURI().getPath();
@@ -152,6 +159,7 @@ final class OutsideWorld implements AutoCloseable {
                 return;
             }
             paths.add(path);
+            logins.addAndGet(isLogin ? 1 : 0);
             byte[] body = (isLogin
                             ? "{\"token_type\": \"Bearer\", \"expires_in\": 3600, \"access_token\": \"" + accessToken()
                                     + "\"}"

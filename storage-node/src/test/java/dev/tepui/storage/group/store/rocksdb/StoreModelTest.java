@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.store.rocksdb;
 
+import org.rocksdb.LRUCache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -64,8 +65,9 @@ class StoreModelTest {
             throws RocksDBException {
         StoreLimits pod = limitsOf(podGibibytes);
         long items = gigabytes * 1_000_000L * (StoreLimits.LEVEL_RATIO - 1) / StoreLimits.LEVEL_RATIO / 1_024;
-        Cache cache =
-                RocksTuning.cache(new StoreLimits((pod.cacheBytes() - pod.writeBufferBytes()) / 1_000, 1, 0), handles);
+        // One shard, because the model's few blocks would spread unevenly, and differently in each run.
+        Cache cache = handles.own(new LRUCache(
+                (pod.cacheBytes() - pod.writeBufferBytes()) / 1_000, 0, false, RocksTuning.HIGH_PRIORITY_SHARE));
         Options options = optionsOf(
                 pod,
                 RocksTuning.family(pod, cache, handles)
