@@ -16,8 +16,8 @@ final class AcceleratorCosts {
     private static final int DAX_PORT = 8111;
     private static final int ZONES = 3;
 
-    /** Nine members leave half of two cores to the clients. */
-    private static final double CORES = 0.1;
+    /** A hit costs a member no more than its client, so a larger quota would make the clients the limit. */
+    private static final double CORES = 0.06;
 
     /** The rate of the reads that evict the block cache. */
     private static final int EVICTING_PER_SECOND = 2_000;

@@ -1,6 +1,5 @@
 package dev.tepui.e2e.scenario;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -52,7 +52,7 @@ final class OutsideWorld implements AutoCloseable {
     private final int proxyPort = Ports.allocate();
     private final Set<String> paths = ConcurrentHashMap.newKeySet();
     private final AtomicInteger logins = new AtomicInteger();
-private final List<ChildProcess> processes = new ArrayList<>();
+    private final List<ChildProcess> processes = new ArrayList<>();
     private final SSLContext tls;
     private final HttpsServer server;
 
@@ -148,7 +148,7 @@ private final List<ChildProcess> processes = new ArrayList<>();
         return logins.get();
     }
 
-private void handle(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1);
             String path = exchange.getRequestURI().getPath();

@@ -54,8 +54,8 @@ public sealed interface CacheEntry {
             implements CacheEntry {
         @Override
         public boolean isFresh(long nowNanos) {
-            for (Lease lease : leases) {
-                if (!lease.isValid(nowNanos)) {
+            for (int i = 0; i < leases.size(); i++) {
+                if (!leases.get(i).isValid(nowNanos)) {
                     return false;
                 }
             }

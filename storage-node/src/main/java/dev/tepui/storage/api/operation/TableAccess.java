@@ -158,7 +158,7 @@ public final class TableAccess {
      * @throws TableLookup.OutdatedException if it is not readable according to this node's catalogue
      */
     public IndexAccess index(String name) {
-        return index(name, noSuchIndex(name));
+        return index(name, hasIndex(name) ? null : noSuchIndex(name));
     }
 
     /** Like {@link #index(String)}. {@code absent} is the error if there is no such index. */

@@ -6,7 +6,6 @@ import dev.tepui.storage.model.command.WrittenKeys;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.Scheduler;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,7 +66,7 @@ public final class Invalidations implements AutoCloseable {
     /** The permission to serve the result of one read. */
     public final class Lease {
         private final Feed feed;
-        private final List<Watches.Watch> scopes;
+        private final Watches.OfRead scopes;
         private final long readNanos = scheduler.nowNanos();
         private final boolean isOwned;
 
@@ -84,15 +83,9 @@ public final class Invalidations implements AutoCloseable {
             if (!feed.isUsed) {
                 feed.isUsed = true;
             }
-            if (!isOwned || nowNanos - feed.verifiedNanos >= boundNanos && nowNanos - readNanos >= boundNanos) {
-                return false;
-            }
-            for (Watches.Watch watch : scopes) {
-                if (watch.hasFired()) {
-                    return false;
-                }
-            }
-            return true;
+            // In this order, because a poll fires the watches before it verifies the feed.
+            boolean isRecent = nowNanos - feed.verifiedNanos < boundNanos || nowNanos - readNanos < boundNanos;
+            return isOwned && isRecent && !scopes.hasFired();
         }
     }
 

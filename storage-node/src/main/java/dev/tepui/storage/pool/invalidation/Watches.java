@@ -5,7 +5,6 @@ import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.WrittenKeys;
 import dev.tepui.storage.model.encoding.KeyCodec;
-import java.util.List;
 import java.util.concurrent.ConcurrentMap;
 
 /** Maps writes to the cached reads that they outdate. A watch exists only while a read refers to it. Thread-safe. */
@@ -13,9 +12,12 @@ final class Watches {
     /** Fires once, at the first reported write in its scope. */
     static final class Watch {
         private volatile boolean hasFired;
+    }
 
+    /** The watches of which at least one fires when the result of a read may have changed. */
+    record OfRead(Watch items, Watch table, Watch group) {
         boolean hasFired() {
-            return hasFired;
+            return items.hasFired || table.hasFired || group.hasFired;
         }
     }
 
@@ -38,8 +40,8 @@ final class Watches {
             .<Scope, Watch>build()
             .asMap();
 
-    /** Returns the watches of which at least one fires when the result of a read may have changed. */
-    List<Watch> watch(int group, Read read) {
+    /** Sets the watches of a GetItem or GetRange. */
+    OfRead watch(int group, Read read) {
         return switch (read) {
             case Read.GetItem(var key) -> watch(group, key.table(), new Scope(Kind.ITEM, WrittenKeys.fingerprint(key)));
             case Read.GetRange range -> watch(group, range.table(), scopeOf(range));
@@ -56,8 +58,8 @@ final class Watches {
                 : new Scope(Kind.SCAN, range.table());
     }
 
-    private List<Watch> watch(int group, int table, Scope scope) {
-        return List.of(watch(scope), watch(new Scope(Kind.TABLE, table)), watch(new Scope(Kind.GROUP, group)));
+    private OfRead watch(int group, int table, Scope scope) {
+        return new OfRead(watch(scope), watch(new Scope(Kind.TABLE, table)), watch(new Scope(Kind.GROUP, group)));
     }
 
     private Watch watch(Scope scope) {

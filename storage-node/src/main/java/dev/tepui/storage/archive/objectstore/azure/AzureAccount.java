@@ -1,11 +1,9 @@
 package dev.tepui.storage.archive.objectstore.azure;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import com.azure.core.util.SharedExecutorService;
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
 import com.azure.core.util.Configuration;
+import com.azure.core.util.SharedExecutorService;
 import com.azure.identity.WorkloadIdentityCredentialBuilder;
 import com.azure.storage.blob.BlobServiceClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
@@ -23,6 +21,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A storage account of Azure, whose containers are the buckets. It authenticates with the account's key, or else with
@@ -48,7 +48,7 @@ public final class AzureAccount implements StoreAccount {
         SharedExecutorService.getInstance().setExecutorService(executor);
     }
 
-private final String name;
+    private final String name;
     private final URI endpoint;
     private final Timeouts timeouts;
     private final CredentialFile<BlobServiceClient> ofKey;
