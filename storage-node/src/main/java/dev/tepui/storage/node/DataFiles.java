@@ -75,6 +75,7 @@ final class DataFiles implements Engines {
         indexMemory = new IndexMemoryMeter(memory, store::indexBytes);
         try {
             consensus = closing.add(openConsensus(placements));
+            consensus.purge().keepWhile(group -> placements.get().isSplitting(group));
         } catch (RuntimeException failure) {
             closing.closeAll();
             throw failure;

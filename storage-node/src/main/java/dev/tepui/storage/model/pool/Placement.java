@@ -141,6 +141,11 @@ public record Placement(
         return places.get(group == places.size() && planned != null ? planned.group() : group);
     }
 
+    /** Whether the split of a group is planned and not finished. */
+    public boolean isSplitting(int group) {
+        return planned != null && planned.group() == group;
+    }
+
     /** The group that the planned split will create, or {@link #CATALOGUE} if none is planned. */
     public int plannedChild() {
         return planned == null ? CATALOGUE : places.size();

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.membership;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -35,6 +37,9 @@ final class ReplicaLifecycle {
 
     /** The groups whose replicas have their logs and votes, but cannot run because their state is lost. */
     private final Set<Integer> stateless = new ConcurrentSkipListSet<>();
+
+    /** The groups that the record no longer lists, but whose data could not be deleted yet. */
+    private final Set<Integer> undeleted = new TreeSet<>();
 
     ReplicaLifecycle(Membership.Parts parts, MembershipClient calls, StateSources sources) {
         this.sources = sources;
@@ -196,9 +201,25 @@ final class ReplicaLifecycle {
     void forget(int group) {
         bootstraps.removeCompletedRecords();
         parts.directory().save(record().without(group));
+        undeleted.add(group);
         parts.consensus().forget(group);
         parts.replicas().remove(group);
         stateless.remove(group);
+        undeleted.remove(group);
+    }
+
+    /** Deletes what {@link #forget} could not, for example because of a read error. */
+    void retryDeletions() {
+        undeleted.removeIf(group -> record().replicas().contains(group)
+                || parts.consensus().replica(group).isPresent());
+        for (int group : List.copyOf(undeleted)) {
+            try {
+                forget(group);
+                LOG.info("deleted the rest of a replica group={}", group);
+            } catch (StoreException failure) {
+                LOG.debug("cannot delete the rest of a replica yet group={}", group, failure);
+            }
+        }
     }
 
     /**

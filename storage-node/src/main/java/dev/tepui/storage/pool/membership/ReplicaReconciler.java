@@ -79,6 +79,7 @@ final class ReplicaReconciler {
         boolean succeeded = resumeReplicas(serving) & replicas.bootstraps().run();
         try {
             replicas.noteConfigurations();
+            replicas.retryDeletions();
             repair.poll();
             return new Outcome(succeeded, followPlacement());
         } catch (RuntimeException failure) {

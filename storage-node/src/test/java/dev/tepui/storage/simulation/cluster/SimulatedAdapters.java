@@ -83,7 +83,12 @@ final class SimulatedAdapters implements Adapters, Network {
                 new DamageableStore(files.content, files.badFile, directory.incidents()),
                 member.pool()
                         .groups()
-                        .open(process, member.address(), space.copySpace(), quarantine::hasUnreadableStore),
+                        .open(
+                                process,
+                                member.address(),
+                                space.copySpace(),
+                                group -> quarantine.hasUnreadableStore()
+                                        || placements.get().isSplitting(group)),
                 space,
                 new LocalVectors.Storage(new VectorMemory(VECTOR_BYTES), new HnswFiles(directory.hnsw(), null)));
     }

@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.logging.Handler;
 import java.util.stream.Collectors;
@@ -36,7 +36,7 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
     final SimulatedProcess process;
     final String address;
     final CopySpace space;
-    final BooleanSupplier isPurgePaused;
+    final IntPredicate isPurgePaused;
 
     private final Map<Integer, ReplicaLog> disk;
     private final Map<Integer, SimulatedReplica> replicas = new TreeMap<>();
@@ -49,7 +49,7 @@ final class SimulatedConsensus implements Consensus, Messenger, QuorumRecovery {
             String address,
             Map<Integer, ReplicaLog> disk,
             CopySpace space,
-            BooleanSupplier isPurgePaused) {
+            IntPredicate isPurgePaused) {
         this.space = space;
         this.isPurgePaused = isPurgePaused;
         this.groups = groups;

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** The replication groups of one pool, and the logs on its members' disks. */
@@ -44,11 +44,16 @@ public final class SimulatedGroups {
 
     /** Opens the engine of a member with the logs that its earlier processes have left. */
     public Consensus open(SimulatedProcess process, String address) {
-        return open(process, address, CopySpace.UNLIMITED, () -> false);
+        return open(process, address, CopySpace.UNLIMITED, group -> false);
+    }
+
+    /** The number of replicas that run on a member. */
+    public int replicasOn(String address) {
+        return members.get(address).replicas().size();
     }
 
     /** The same on a finite volume. */
-    public Consensus open(SimulatedProcess process, String address, CopySpace space, BooleanSupplier isPurgePaused) {
+    public Consensus open(SimulatedProcess process, String address, CopySpace space, IntPredicate isPurgePaused) {
         Map<Integer, ReplicaLog> disk = disks.computeIfAbsent(address, empty -> new TreeMap<>());
         members.put(address, new SimulatedConsensus(this, process, address, disk, space, isPurgePaused));
         return members.get(address);

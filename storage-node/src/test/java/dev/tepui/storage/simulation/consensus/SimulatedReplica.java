@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -38,7 +38,7 @@ final class SimulatedReplica implements Replica {
     final SimulatedGroups groups;
 
     final CopySpace space;
-    private final BooleanSupplier isPurgePaused;
+    private final IntPredicate isPurgePaused;
     private final int group;
     private LeaderTerm leading;
     private String leader;
@@ -93,7 +93,7 @@ final class SimulatedReplica implements Replica {
                 beginToLead();
             }
         }
-        if (process.loop().chance(PURGES_PER_TICK) && !isPurgePaused.getAsBoolean()) {
+        if (process.loop().chance(PURGES_PER_TICK) && !isPurgePaused.test(group)) {
             log.purged = Math.max(log.purged, machine.flush().index());
         }
     }

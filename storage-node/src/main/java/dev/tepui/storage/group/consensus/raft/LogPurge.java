@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import org.rocksdb.ColumnFamilyHandle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ public final class LogPurge implements AutoCloseable {
 
     private volatile BooleanSupplier diskIsLow = () -> false;
     private volatile BooleanSupplier isPaused = () -> false;
+    private volatile IntPredicate isSplitting = group -> false;
 
     LogPurge(RaftSettings settings, LogStore store, Collection<RaftReplica> replicas, IntConsumer onSnapshot) {
         this.onSnapshot = onSnapshot;
@@ -60,6 +62,14 @@ public final class LogPurge implements AutoCloseable {
     /** Purges nothing while the store may be exchanged for an older one, which then needs the log. */
     public void pauseWhile(BooleanSupplier condition) {
         isPaused = condition;
+    }
+
+    /**
+     * Keeps the log of a group that is being split, unless the disk is almost full. A member that received a Raft
+     * snapshot instead of the split entry would lack the new group, which may need it for its first quorum.
+     */
+    public void keepWhile(IntPredicate condition) {
+        isSplitting = condition;
     }
 
     private void run() {
@@ -90,6 +100,9 @@ public final class LogPurge implements AutoCloseable {
 
     /** Returns whether the log has grown by the purge threshold divided by {@code part}. */
     private boolean isDue(RaftReplica replica, int part) {
+        if (isSplitting.test(replica.group()) && !diskIsLow.getAsBoolean()) {
+            return false;
+        }
         JRaftStateMachine machine = replica.machine();
         return machine.appliedSinceSave() >= settings.purgeEntries() / part
                 || machine.bytesSinceSave() >= settings.purgeBytes() / part
