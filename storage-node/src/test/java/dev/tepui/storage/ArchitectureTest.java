@@ -370,6 +370,9 @@ class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackages(BASE + ".group.consensus.raft", BASE + ".archive.objectstore.s3")
                 .and()
+                // Azure's library needs an executor of this type.
+                .doNotHaveSimpleName("AzureAccount")
+                .and()
                 .doNotHaveSimpleName("ProcessAdapters")
                 .and()
                 // A task that delays the shared timer must not look like a pause of the process.

@@ -7,7 +7,7 @@ import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.Request;
-import dev.tepui.storage.model.encoding.WrittenKeysCodec;
+import dev.tepui.storage.model.command.WrittenKeysCodec;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;

@@ -9,7 +9,7 @@ import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.WrittenKeys;
-import dev.tepui.storage.model.encoding.WrittenKeysCodec;
+import dev.tepui.storage.model.command.WrittenKeysCodec;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;

@@ -68,8 +68,7 @@ final class IdleMember {
                         new MigrationMetrics(List::of, () -> 0),
                         new StoppedGroupMetrics(List::of),
                         integrity(),
-                        new CacheMetrics(
-                                new ResponseCache(new ResponseCache.Settings(1_000, 1), null, null, new VirtualTime())),
+                        cache(),
                         new TaskMetrics(List::of))
                 .forEach(registry::register);
         ProcessMetrics.register(registry);
@@ -79,6 +78,10 @@ final class IdleMember {
     static IntegrityMetrics integrity() {
         IntegrityState.Scrub scrub = new IntegrityState.Scrub(null, null, 0, 0);
         return new IntegrityMetrics(() -> new IntegrityState(1, 0, scrub, List.of(), List.of(), false), () -> 0);
+    }
+
+    static CacheMetrics cache() {
+        return new CacheMetrics(new ResponseCache(new ResponseCache.Settings(1_000, 1), null, null, new VirtualTime()));
     }
 
     static IndexMemoryMetrics indexMemory() {

@@ -378,7 +378,8 @@ class MetricsTest {
         watchCas();
         new TaskMetrics(List::of).register(registry);
         new MigrationMetrics(List::of, () -> 0).register(registry);
-        List.of(IdleMember.writePath(), IdleMember.indexMemory()).forEach(registry::register);
+        List.of(IdleMember.writePath(), IdleMember.indexMemory(), IdleMember.cache())
+                .forEach(registry::register);
         new AdmissionMetrics(new Admission(new VirtualTime(), 2)).register(registry);
         List.of(new StoppedGroupMetrics(List::of), IdleMember.integrity()).forEach(registry::register);
         assertThat(registry.getSampleValue(Metric.RAFT_LAG_ENTRIES.id(), new String[] {"group"}, new String[] {"3"}))

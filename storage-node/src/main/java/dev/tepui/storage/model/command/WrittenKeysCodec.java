@@ -1,6 +1,7 @@
-package dev.tepui.storage.model.encoding;
+package dev.tepui.storage.model.command;
 
-import dev.tepui.storage.model.command.WrittenKeys;
+import dev.tepui.storage.model.encoding.BinaryReader;
+import dev.tepui.storage.model.encoding.BinaryWriter;
 
 /**
  * The wire format of {@link WrittenKeys}.
