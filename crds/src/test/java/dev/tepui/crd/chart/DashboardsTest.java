@@ -145,8 +145,7 @@ class DashboardsTest {
         if (query.contains("process_cpu_seconds_total") || query.contains("_cost_seconds_total")) {
             return "suffix: cores";
         }
-        if (query.matches(
-                ".*(jvm_gc_collection_seconds_sum|process_cpu_usage|tepui_cache_|(stall|wait)_seconds_total).*")) {
+        if (query.matches(".*(jvm_gc_collection_seconds_sum|process_cpu_usage|(stall|wait)_seconds_total).*")) {
             return "percentunit";
         }
         if (query.matches(".*_seconds(_sum|_bucket)?\\{.*")) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.metrics;
 
+import static dev.tepui.storage.node.metrics.IdleMember.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -378,8 +379,7 @@ class MetricsTest {
         watchCas();
         new TaskMetrics(List::of).register(registry);
         new MigrationMetrics(List::of, () -> 0).register(registry);
-        List.of(IdleMember.writePath(), IdleMember.indexMemory(), IdleMember.cache())
-                .forEach(registry::register);
+        List.of(IdleMember.writePath(), IdleMember.indexMemory(), cache()).forEach(registry::register);
         new AdmissionMetrics(new Admission(new VirtualTime(), 2)).register(registry);
         List.of(new StoppedGroupMetrics(List::of), IdleMember.integrity()).forEach(registry::register);
         assertThat(registry.getSampleValue(Metric.RAFT_LAG_ENTRIES.id(), new String[] {"group"}, new String[] {"3"}))
