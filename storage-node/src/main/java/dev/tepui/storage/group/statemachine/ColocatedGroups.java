@@ -6,6 +6,7 @@ import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.ReadView;
+import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
@@ -33,8 +34,18 @@ final class ColocatedGroups {
         }
     }
 
+    /** Whether a replica without state may apply its log from the start. False while the store cannot be read. */
+    static boolean allowReplay(ReadView store, HashOwnership state) {
+        try {
+            return conflict(store, state, 0) == null;
+        } catch (StoreException unreadable) {
+            // The store has reported the error.
+            return false;
+        }
+    }
+
     /** Returns why a state must not be imported, or null if it may; see {@link #checkDisjoint}. */
-    static String conflict(ReadView store, HashOwnership state, long index) {
+    private static String conflict(ReadView store, HashOwnership state, long index) {
         int group = state.shard().group();
         for (Split split : state.origins()) {
             long applied = AppliedPosition.of(store, split.parent()).index();

@@ -326,7 +326,7 @@ public final class GroupStateMachine implements StateMachine {
     public boolean canBeReplayed() {
         HashOwnership ownership = rules.ownership();
         return applied.index() == 0
-                ? ColocatedGroups.conflict(store, ownership, 0) == null
+                ? ColocatedGroups.allowReplay(store, ownership)
                 : ownership.splits().isEmpty();
     }
 
