@@ -57,10 +57,10 @@ bench: ## Run the benchmarks (under half an hour); SIZE=manual (the figures of t
 	@build/bench $(SIZE)
 
 crds: ## Generate the custom resource definitions in crds/ and the chart from the Java model
-	@build/mvn -q -pl crds test -Dtest=CommittedCrdsTest -Dcrds.update=true
+	@build/mvn -q -pl crds -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest=CommittedCrdsTest -Dcrds.update=true
 
 docs: ## Generate the reference pages in docs/reference from the code, and the charts in docs/charts
-	@build/mvn -q -Dquick -pl crds,admin-api,storage-node,operator,e2e test -Dtest='*ReferenceTest' -Ddocs.update=true \
+	@build/mvn -q -Dquick -pl storage-node,operator,e2e -am test -Dtest='*ReferenceTest' -Ddocs.update=true \
 		-Dsurefire.failIfNoSpecifiedTests=false
 
 format: ## Format the Java code

@@ -23,6 +23,7 @@
   </developers>
 
   <modules>
+    <module>test-support</module>
     <module>crds</module>
     <module>admin-api</module>
     <module>storage-node</module>

@@ -20,6 +20,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.tepui</groupId>
+      <artifactId>tepui-test-support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.tepui</groupId>
       <artifactId>tepui-crds</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

@@ -19,6 +19,12 @@
   <!-- Every dependency is provided or for tests, so that an application inherits none. -->
   <dependencies>
     <dependency>
+      <groupId>dev.tepui</groupId>
+      <artifactId>tepui-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Orders this module after the server that it bundles, and adds nothing to the class path. -->
       <groupId>dev.tepui</groupId>
       <artifactId>tepui-cli</artifactId>

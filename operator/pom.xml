@@ -231,6 +231,12 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.tepui</groupId>
+          <artifactId>tepui-test-support</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>com.fasterxml.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-yaml</artifactId>
           <scope>test</scope>

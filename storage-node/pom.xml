@@ -618,6 +618,25 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.tepui</groupId>
+          <artifactId>tepui-test-support</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- build/test-incrementally needs this and the next dependency. -->
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-console</artifactId>
+          <version>${junit.platform.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.soabase.record-builder</groupId>
+          <artifactId>record-builder-processor</artifactId>
+          <version>${record-builder.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.junit.jupiter</groupId>
           <artifactId>junit-jupiter-api</artifactId>
           <version>${junit.version}</version>

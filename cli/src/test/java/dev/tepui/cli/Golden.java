@@ -1,14 +1,13 @@
 package dev.tepui.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.tepui.testing.GoldenFile;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The inputs and expected outputs in {@code golden}. {@code -Dgolden.update=true} rewrites the outputs. */
+/** The inputs and expected outputs in {@code golden}. */
 public final class Golden {
     private static final Path DIRECTORY = Path.of("src/test/resources/golden");
 
@@ -27,9 +26,6 @@ public final class Golden {
     }
 
     public static void assertMatches(String name, String actual) throws IOException {
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(DIRECTORY.resolve(name), actual);
-        }
-        assertThat(actual).isEqualTo(text(name));
+        GoldenFile.assertMatches(DIRECTORY.resolve(name), actual);
     }
 }

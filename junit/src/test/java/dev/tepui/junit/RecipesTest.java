@@ -3,6 +3,8 @@ package dev.tepui.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.tepui.junit;
 import static dev.tepui.junit.TepuiExtensionTest.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.Slow;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.tepui.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.GoldenFile;
 import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithName;
 import java.io.IOException;
@@ -40,11 +41,7 @@ class OperatorEnvironmentReferenceTest {
         String expected = INTRODUCTION
                 + String.join("", rows(OperatorSettings.class, "TEPUI").values());
 
-        if (Boolean.getBoolean("docs.update")) {
-            Files.createDirectories(PAGE.getParent());
-            Files.writeString(PAGE, expected);
-        }
-        assertThat(PAGE).as("%s is out of date; run make docs", PAGE).hasContent(expected);
+        GoldenFile.assertPageMatches(PAGE, expected);
     }
 
     /** The operator ignores an unknown variable, so renaming a setting would silently disconnect it from the chart. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage;
 
+import dev.tepui.testing.Ports;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

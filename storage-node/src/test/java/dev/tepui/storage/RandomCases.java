@@ -1,5 +1,7 @@
 package dev.tepui.storage;
 
+import dev.tepui.testing.Slow;
+
 /** The number of cases of an expensive random test. */
 public final class RandomCases {
     private static final int QUICK_DIVISOR = 3;

@@ -2,6 +2,7 @@ package dev.tepui.storage;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.testing.Slow;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;

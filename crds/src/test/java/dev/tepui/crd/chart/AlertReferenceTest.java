@@ -3,8 +3,8 @@ package dev.tepui.crd.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Collectors;
@@ -36,13 +36,7 @@ class AlertReferenceTest {
                 .map(AlertReferenceTest::row)
                 .collect(Collectors.joining("", HEADER, ""));
 
-        if (Boolean.getBoolean("docs.update")) {
-            Files.createDirectories(PAGE.getParent());
-            Files.writeString(PAGE, page);
-        }
-        assertThat(Files.readString(PAGE))
-                .as("%s is out of date; run `make docs`", PAGE)
-                .isEqualTo(page);
+        GoldenFile.assertPageMatches(PAGE, page);
     }
 
     private static String row(JsonNode alert) {

@@ -5,8 +5,8 @@ import static dev.tepui.crd.chart.Chart.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.crd.SystemTest;
 import dev.tepui.crd.evaluation.Evaluator;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

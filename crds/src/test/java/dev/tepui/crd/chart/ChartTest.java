@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import dev.tepui.crd.evaluation.Evaluator;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class ChartTest {
         assertThat(result.isFailed()).as(result.getMessages().toString()).isFalse();
     }
 
-    /** One folder per case: values.yaml in, rendered.yaml out; {@code -Dgolden.update=true} rewrites the output. */
+    /** One folder per case: values.yaml in, rendered.yaml out; */
     @TestFactory
     Stream<DynamicTest> golden() throws IOException {
         List<Path> cases;
@@ -60,14 +61,11 @@ class ChartTest {
     private void compare(Path folder) throws IOException {
         Path golden = folder.resolve("rendered.yaml");
         String rendered = chart.text(folder.resolve("values.yaml").toAbsolutePath());
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(golden, rendered);
-        }
+        GoldenFile.assertMatches(golden, rendered);
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.map(f -> f.getFileName().toString()))
                     .containsExactlyInAnyOrder("values.yaml", "rendered.yaml");
         }
-        assertThat(rendered).isEqualTo(Files.readString(golden));
     }
 
     @ParameterizedTest

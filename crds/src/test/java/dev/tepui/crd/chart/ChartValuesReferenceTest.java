@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.tepui.crd.evaluation.Evaluator;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,11 +49,7 @@ class ChartValuesReferenceTest {
     @Test
     void shouldMatchTheCommittedPage() throws IOException {
         String page = HEADER + rows("", schema).collect(Collectors.joining());
-        if (Boolean.getBoolean("docs.update")) {
-            Files.createDirectories(PAGE.getParent());
-            Files.writeString(PAGE, page);
-        }
-        assertThat(PAGE).as("%s is out of date; run make docs", PAGE).content().isEqualTo(page);
+        GoldenFile.assertPageMatches(PAGE, page);
     }
 
     /** Returns the rows for the properties of an object. A group of values has a row only if it has a description. */

@@ -1,8 +1,8 @@
 package dev.tepui.crd.chart;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.tepui.crd.SystemTest;
 import dev.tepui.crd.evaluation.Evaluator;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.crd.evaluation.Evaluator;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks that the field reference of each kind matches its CRD, and that every field has a description.
- * {@code -Ddocs.update=true} rewrites the pages.
- */
+/** Checks that the field reference of each kind matches its CRD, and that every field has a description. */
 class ResourceReferenceTest {
 
     private static final Path REFERENCE = Path.of("../docs/reference");
@@ -52,12 +49,7 @@ class ResourceReferenceTest {
         String generated =
                 page(Evaluator.yaml(Path.of(plural + ".tepui.dev-v1.yaml")).get("spec"));
         Path page = REFERENCE.resolve(file);
-        if (Boolean.getBoolean("docs.update")) {
-            Files.createDirectories(REFERENCE);
-            Files.writeString(page, generated);
-        }
-
-        assertThat(page).as("%s is stale: run 'make docs'", page).hasContent(generated);
+        GoldenFile.assertPageMatches(page, generated);
     }
 
     private static String page(JsonNode crd) {

@@ -1,6 +1,6 @@
 package dev.tepui.e2e.bench;
 
-import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.testing.ChildProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

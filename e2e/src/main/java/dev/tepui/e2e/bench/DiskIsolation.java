@@ -1,9 +1,9 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.pool.StandalonePool;
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.CloudVolume;
 import dev.tepui.e2e.process.DirectoryTree;
+import dev.tepui.testing.ChildProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

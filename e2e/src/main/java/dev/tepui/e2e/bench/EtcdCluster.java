@@ -1,10 +1,10 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.process.CacheDirectory;
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.MissingToolException;
-import dev.tepui.e2e.process.Ports;
-import dev.tepui.e2e.process.SearchPath;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.Ports;
+import dev.tepui.testing.SearchPath;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;

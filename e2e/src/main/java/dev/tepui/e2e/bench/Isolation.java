@@ -4,7 +4,7 @@ import static dev.tepui.e2e.bench.IsolationReport.format;
 
 import dev.tepui.e2e.kafka.KafkaBroker;
 import dev.tepui.e2e.pool.StandalonePool;
-import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.testing.ChildProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.pool.StandalonePool;
-import dev.tepui.e2e.process.ChildProcess;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.ProjectFiles;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package dev.tepui.e2e.bench;
 
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.CloudVolume;
 import dev.tepui.e2e.process.ControlGroups;
+import dev.tepui.testing.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.tepui.e2e.bench;
 
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.CloudVolume;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.process.MissingPrerequisiteException;
 import dev.tepui.e2e.process.MissingToolException;
-import dev.tepui.e2e.process.Ports;
-import dev.tepui.e2e.process.SearchPath;
 import dev.tepui.e2e.process.SystemTool;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.Ports;
+import dev.tepui.testing.SearchPath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.tepui.e2e.bench;
 
-import dev.tepui.e2e.process.ChildProcess;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.tepui.e2e.bench;
 
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.ProcessUsage;
+import dev.tepui.testing.ChildProcess;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.cluster.LocalCluster;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

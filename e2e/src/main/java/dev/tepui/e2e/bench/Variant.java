@@ -1,6 +1,6 @@
 package dev.tepui.e2e.bench;
 
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.util.HashMap;
 import java.util.Map;
 

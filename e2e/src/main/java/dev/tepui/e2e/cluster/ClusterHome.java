@@ -1,6 +1,6 @@
 package dev.tepui.e2e.cluster;
 
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.nio.file.Path;
 import java.util.Map;
 

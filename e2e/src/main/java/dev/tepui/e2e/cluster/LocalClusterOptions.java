@@ -3,7 +3,7 @@ package dev.tepui.e2e.cluster;
 import dev.tepui.e2e.kube.kubelet.JavaProgram;
 import dev.tepui.e2e.kube.kubelet.KubeletSettings;
 import dev.tepui.e2e.kube.kubelet.LocalImages;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

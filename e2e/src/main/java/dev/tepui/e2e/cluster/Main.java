@@ -1,6 +1,6 @@
 package dev.tepui.e2e.cluster;
 
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.util.Map;
 
 /** The command-line entry point of {@code make up} and {@code make down}; not for direct use. */

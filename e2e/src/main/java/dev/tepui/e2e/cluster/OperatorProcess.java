@@ -1,7 +1,7 @@
 package dev.tepui.e2e.cluster;
 
 import dev.tepui.e2e.kube.loop.ReconcileLoop;
-import dev.tepui.e2e.process.ChildProcess;
+import dev.tepui.testing.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.tepui.e2e.cluster;
 
-import dev.tepui.e2e.process.SearchPath;
+import dev.tepui.testing.SearchPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package dev.tepui.e2e.kafka;
 
 import dev.tepui.e2e.pool.SelfSignedCertificate;
-import dev.tepui.e2e.process.ChildProcess;
-import dev.tepui.e2e.process.Ports;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.Ports;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tepui.e2e.kube.network.Subnet;
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.process.FaultyDisk;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.MemberLauncher;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -171,11 +172,7 @@ public final class StandalonePool implements AutoCloseable {
     }
 
     private ChildProcess start(Member member, ProjectFiles project, List<String> jvmOptions) {
-        List<String> arguments = new ArrayList<>(project.storageNodeOptions());
-        arguments.addAll(jvmOptions);
-        arguments.addAll(List.of("-cp", project.storageNodeClassPath(), "dev.tepui.storage.Main"));
-        Map<String, String> environment = new HashMap<>(project.storageNodeEnvironment());
-        environment.putAll(environment(member));
+        Map<String, String> environment = new HashMap<>(environment(member));
         environment.put("TEPUI_GROUPS", "3");
         environment.put("TEPUI_PORT_LAMBDA", Integer.toString(LAMBDA_PORT));
         environment.put("TEPUI_CREDENTIALS_FILE", credentialsFile().toString());
@@ -183,7 +180,8 @@ public final class StandalonePool implements AutoCloseable {
         if (disks.containsKey(member)) {
             environment.putAll(disks.get(member).environment());
         }
-        ChildProcess process = ChildProcess.startJava(launcher, arguments, environment, directory, log(member));
+        ChildProcess process = new MemberLauncher(project, project.storageNodeClassPath(), launcher, jvmOptions)
+                .start(environment, directory, log(member));
         onStart.accept(process);
         return process;
     }

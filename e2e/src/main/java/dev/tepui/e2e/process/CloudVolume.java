@@ -1,5 +1,6 @@
 package dev.tepui.e2e.process;
 
+import dev.tepui.testing.ChildProcess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package dev.tepui.e2e.application;
 
 import dev.tepui.e2e.process.CacheDirectory;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

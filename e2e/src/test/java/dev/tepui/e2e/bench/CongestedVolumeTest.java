@@ -3,13 +3,13 @@ package dev.tepui.e2e.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.CloudVolume;
 import dev.tepui.e2e.process.ControlGroups;
 import dev.tepui.e2e.process.Prerequisites;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

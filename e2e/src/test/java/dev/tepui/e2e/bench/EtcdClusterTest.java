@@ -3,8 +3,8 @@ package dev.tepui.e2e.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.Prerequisites;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.tepui.e2e.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

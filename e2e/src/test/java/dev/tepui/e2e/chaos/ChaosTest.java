@@ -1,9 +1,9 @@
 package dev.tepui.e2e.chaos;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.damage.DiskFaultMatrix;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,6 @@ package dev.tepui.e2e.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.server.KubernetesApi;
 import dev.tepui.e2e.kube.server.KubernetesPrograms;
@@ -10,6 +9,7 @@ import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.e2e.project.CrdCleanup;
 import dev.tepui.e2e.project.Terminal;
+import dev.tepui.testing.SystemTest;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static dev.tepui.e2e.process.Prerequisites.orSkip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.kubelet.Kubelet;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

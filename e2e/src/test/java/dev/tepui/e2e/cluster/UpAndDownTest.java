@@ -3,10 +3,10 @@ package dev.tepui.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.tepui.e2e.conformance;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ManualCommands;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

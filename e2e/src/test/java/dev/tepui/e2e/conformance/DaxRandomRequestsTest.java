@@ -2,8 +2,8 @@ package dev.tepui.e2e.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.client.DaxClients;
+import dev.tepui.testing.Slow;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;

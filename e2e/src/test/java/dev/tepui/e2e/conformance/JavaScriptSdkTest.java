@@ -2,11 +2,12 @@ package dev.tepui.e2e.conformance;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.GoldenFile;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,7 +93,7 @@ class JavaScriptSdkTest {
                 "TEPUI_SDK_REQUESTS",
                 ProjectFiles.find().root().resolve(SDK_REQUESTS).toString(),
                 "TEPUI_GOLDEN_UPDATE",
-                String.valueOf(Boolean.getBoolean("golden.update"))));
+                String.valueOf(GoldenFile.isUpdating())));
         if (endpoint.buckets() != null) {
             environment.put("TEPUI_BUCKETS", endpoint.buckets().toString());
         }

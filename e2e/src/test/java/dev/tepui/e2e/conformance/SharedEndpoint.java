@@ -4,7 +4,7 @@ import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.SelfSignedCertificate;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.DirectoryTree;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -2,9 +2,9 @@ package dev.tepui.e2e.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.Terraform;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

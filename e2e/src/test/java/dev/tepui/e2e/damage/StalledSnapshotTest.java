@@ -3,10 +3,10 @@ package dev.tepui.e2e.damage;
 import static dev.tepui.e2e.damage.SupervisedPool.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.DiskFault;
 import dev.tepui.e2e.process.FaultyDisk;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,13 +3,13 @@ package dev.tepui.e2e.diagnostics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.client.SimpleTables;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.FaultyDisk;
-import dev.tepui.e2e.project.ProjectFiles;
 import dev.tepui.e2e.scenario.MemberMetrics;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.client.SimpleTables;
 import dev.tepui.e2e.pool.StandalonePool;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import io.opentelemetry.instrumentation.awssdk.v2_2.AwsSdkTelemetry;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.Span;

@@ -3,8 +3,8 @@ package dev.tepui.e2e.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.client.DynamoDbClients;
+import dev.tepui.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.tepui.e2e.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.e2e.Slow;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import dev.tepui.e2e.kube.server.KubernetesApi;
 import dev.tepui.e2e.kube.server.TestApiServer;
 import dev.tepui.e2e.pool.FakePool;
 import dev.tepui.e2e.process.Metrics;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

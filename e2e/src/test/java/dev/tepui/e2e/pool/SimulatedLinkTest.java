@@ -3,7 +3,7 @@ package dev.tepui.e2e.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.e2e.process.Ports;
+import dev.tepui.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

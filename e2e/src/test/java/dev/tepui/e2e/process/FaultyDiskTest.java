@@ -2,7 +2,8 @@ package dev.tepui.e2e.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.SystemTest;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

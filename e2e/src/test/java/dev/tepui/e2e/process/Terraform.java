@@ -2,7 +2,8 @@ package dev.tepui.e2e.process;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,14 @@ package dev.tepui.e2e.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.server.KubernetesApi;
 import dev.tepui.e2e.kube.server.KubernetesPrograms;
 import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.e2e.process.SystemTool;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

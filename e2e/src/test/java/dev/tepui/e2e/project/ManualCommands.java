@@ -1,5 +1,6 @@
 package dev.tepui.e2e.project;
 
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

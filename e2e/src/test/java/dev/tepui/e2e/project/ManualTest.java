@@ -2,6 +2,7 @@ package dev.tepui.e2e.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,9 @@ class ManualTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"admin-api", "cli", "crds", "e2e", "images", "junit", "operator", "storage-node"})
+    @ValueSource(
+            strings = {"admin-api", "cli", "crds", "e2e", "images", "junit", "operator", "storage-node", "test-support"
+            })
     void shouldHaveEveryPageThatTheCodeNames(String module) throws IOException {
         List<String> missing = new ArrayList<>();
         try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {

@@ -2,6 +2,7 @@ package dev.tepui.e2e.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

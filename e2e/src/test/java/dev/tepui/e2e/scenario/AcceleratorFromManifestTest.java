@@ -2,8 +2,8 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.client.DaxClients;
+import dev.tepui.testing.Slow;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;

@@ -3,13 +3,13 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DaxClients;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.history.LinearizabilityChecker;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.pool.StandaloneTenants;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -2,14 +2,14 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.application.Applications;
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.application.Python;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

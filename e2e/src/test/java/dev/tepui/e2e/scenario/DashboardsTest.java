@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.StandalonePool;
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.FaultyDisk;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,11 +3,11 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.Prerequisites;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.SystemTest;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.SystemTest;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;

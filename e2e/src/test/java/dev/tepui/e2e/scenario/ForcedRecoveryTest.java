@@ -1,9 +1,9 @@
 package dev.tepui.e2e.scenario;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.Terminal;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

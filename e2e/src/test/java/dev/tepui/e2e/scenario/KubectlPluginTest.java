@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.process.ExternalCommand.Output;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

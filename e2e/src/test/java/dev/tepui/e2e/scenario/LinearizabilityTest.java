@@ -2,9 +2,9 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.history.LinearizabilityChecker;
 import dev.tepui.e2e.history.Operation;
+import dev.tepui.testing.SystemTest;
 import java.util.List;
 import java.util.Map;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;

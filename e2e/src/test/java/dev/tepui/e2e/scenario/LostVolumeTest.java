@@ -1,6 +1,6 @@
 package dev.tepui.e2e.scenario;
 
-import dev.tepui.e2e.SystemTest;
+import dev.tepui.testing.SystemTest;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**

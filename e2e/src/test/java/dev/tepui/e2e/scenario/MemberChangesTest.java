@@ -3,8 +3,8 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
+import dev.tepui.testing.SystemTest;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

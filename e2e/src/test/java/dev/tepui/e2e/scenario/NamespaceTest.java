@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
+import dev.tepui.testing.SystemTest;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;

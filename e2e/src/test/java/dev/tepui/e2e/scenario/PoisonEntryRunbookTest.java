@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromN;
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromS;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.Terminal;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.process.Ports;
 import dev.tepui.e2e.project.ManualCommands;
+import dev.tepui.testing.Ports;
+import dev.tepui.testing.Slow;
 
 /** Runs the commands of the quickstart, except those for kind and minikube. */
 class QuickstartTest {

@@ -4,12 +4,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.kube.server.KubernetesPrograms;
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.MissingPrerequisiteException;
 import dev.tepui.e2e.process.MissingToolException;
 import dev.tepui.e2e.project.ManualCommands;
-import dev.tepui.e2e.project.ProjectFiles;
 import dev.tepui.e2e.project.Terminal;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -3,8 +3,8 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.project.ManualCommands;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;

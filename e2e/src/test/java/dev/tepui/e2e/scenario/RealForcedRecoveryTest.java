@@ -1,6 +1,6 @@
 package dev.tepui.e2e.scenario;
 
-import dev.tepui.e2e.Slow;
+import dev.tepui.testing.Slow;
 import java.net.URI;
 import java.util.UUID;
 

@@ -2,9 +2,9 @@ package dev.tepui.e2e.scenario;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.project.ManualCommands;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.project.ManualCommands;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
+import dev.tepui.testing.Slow;
 
 /** Runs the defaults in namespaces with OpenShift's range of user IDs, and with a ResourceQuota. */
 class RealRestrictedNamespaceTest {

@@ -3,8 +3,8 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.client.DynamoDbClients;
+import dev.tepui.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

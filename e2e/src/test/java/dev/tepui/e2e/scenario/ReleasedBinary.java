@@ -4,7 +4,7 @@ import dev.tepui.e2e.process.CacheDirectory;
 import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.e2e.process.MissingPrerequisiteException;
 import dev.tepui.e2e.process.SystemTool;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

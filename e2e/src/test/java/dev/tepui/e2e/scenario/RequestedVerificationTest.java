@@ -3,7 +3,7 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.SystemTest;
+import dev.tepui.testing.SystemTest;
 import java.time.Duration;
 import java.util.Map;
 

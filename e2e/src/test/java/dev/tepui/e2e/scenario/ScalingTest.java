@@ -2,8 +2,8 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.time.Duration;
 
 /**

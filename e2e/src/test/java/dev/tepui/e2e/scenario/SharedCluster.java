@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.e2e.application.Applications;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.cluster.LocalClusterOptions;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.tepui.e2e.scenario;
 
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.pool.JoinedPools;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

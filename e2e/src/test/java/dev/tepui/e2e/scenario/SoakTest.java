@@ -3,13 +3,13 @@ package dev.tepui.e2e.scenario;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DaxClients;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.cluster.LocalClusterOptions;
 import dev.tepui.e2e.kube.kubelet.Kubelet;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

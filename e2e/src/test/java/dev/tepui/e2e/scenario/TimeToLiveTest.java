@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.crd.v1alpha1.TimeToLiveStatus;
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.StreamReader;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

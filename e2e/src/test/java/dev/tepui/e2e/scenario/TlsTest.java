@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
 import dev.tepui.e2e.client.DynamoDbClients;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
+import dev.tepui.testing.Slow;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.net.URI;
 import java.time.Duration;

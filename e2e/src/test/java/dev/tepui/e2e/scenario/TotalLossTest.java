@@ -2,12 +2,12 @@ package dev.tepui.e2e.scenario;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.kube.kubelet.Kubelet;
 import dev.tepui.e2e.process.DirectoryTree;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;

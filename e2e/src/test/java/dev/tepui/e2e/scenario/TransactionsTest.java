@@ -2,9 +2,9 @@ package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.Slow;
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.cluster.LocalCluster;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

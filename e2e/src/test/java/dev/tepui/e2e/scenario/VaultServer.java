@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.ExternalCommand;
-import dev.tepui.e2e.process.Ports;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.Ports;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tepui.operator.desired.AccessFile.Issuer;
 import dev.tepui.operator.desired.AccessFile.Key;
 import dev.tepui.operator.desired.AccessFile.SessionKey;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
@@ -37,11 +37,7 @@ class AccessFileTest {
 
     @Test
     void shouldMatchTheFileThatMembersRead() throws IOException {
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(GOLDEN, file().json());
-        }
-
-        assertThat(file().json()).isEqualTo(Files.readString(GOLDEN));
+        GoldenFile.assertMatches(GOLDEN, file().json());
         assertThat(AccessFile.read(file().json())).contains(file());
     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,11 +26,11 @@ import java.util.stream.Stream;
 /**
  * The files of one case. The test must read every {@code in-*.yaml}. The base case of a kind stores each output as
  * {@code out-*.yaml}; every other case has one {@code out.diff} that lists its outputs and how they differ from those
- * of the base. {@code -Dgolden.update=true} rewrites the outputs instead of comparing them.
+ * of the base.
  */
 final class GoldenFiles {
     private static final Path ROOT = Path.of("src/test/resources/golden");
-    private static final boolean UPDATE = Boolean.getBoolean("golden.update");
+    private static final boolean UPDATE = GoldenFile.isUpdating();
     private static final String DIFF = "out.diff";
 
     /** The base case of each kind: a typical one, with the outputs that most cases have. */

@@ -7,6 +7,7 @@ import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.testing.GoldenFile;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -40,7 +41,7 @@ class UpgradeTest {
     /** The templates of released versions must never change. */
     @BeforeAll
     static void write() throws IOException {
-        if (Boolean.getBoolean("golden.update")) {
+        if (GoldenFile.isUpdating()) {
             Path mine = Files.createDirectories(RELEASED.resolve(version()));
             Files.writeString(mine.resolve("pod-template.yaml"), text(template(pool(), IMAGE)));
         }

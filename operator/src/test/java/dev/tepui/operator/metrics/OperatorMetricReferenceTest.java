@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.testing.GoldenFile;
 import io.fabric8.kubernetes.client.http.StandardHttpRequest;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.micrometer.core.instrument.Meter;
@@ -54,13 +55,7 @@ class OperatorMetricReferenceTest {
                 .sorted()
                 .collect(Collectors.joining("", HEADER, ""));
 
-        if (Boolean.getBoolean("docs.update")) {
-            Files.createDirectories(PAGE.getParent());
-            Files.writeString(PAGE, page);
-        }
-        assertThat(Files.readString(PAGE))
-                .as("%s is out of date; run `make docs`", PAGE)
-                .isEqualTo(page);
+        GoldenFile.assertPageMatches(PAGE, page);
     }
 
     private static List<Meter.Id> meters() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.testing.GoldenFile;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -80,11 +81,7 @@ class ConditionReferenceTest {
         addEvents();
 
         Path file = DOCS.resolve("reference/conditions.md");
-        if (Boolean.getBoolean("docs.update")) {
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, page);
-        }
-        assertThat(read(file)).as("%s is out of date; run make docs", file).isEqualTo(page.toString());
+        GoldenFile.assertPageMatches(file, page.toString());
     }
 
     @Test

@@ -2,11 +2,12 @@ package dev.tepui.storage.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.expression.Update;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @SystemTest
 @Timeout(600)
+@IntegrationTest
 class DynaliteDifferentialTest {
     private static final int REQUESTS = Integer.getInteger("requests", 500);
 

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.NaiveEvaluator;
 import dev.tepui.storage.model.expression.Update;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * {@link DynaliteDifferentialTest} checks which expressions are valid. {@code -Dexpressions=10000} runs longer.
  */
 @Timeout(600)
+@IntegrationTest
 class ExpressionDifferentialTest {
     private static final int ROUNDS = Integer.getInteger("expressions", RandomCases.of(1_200));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
  * {@code -Drequests=10000} runs longer.
  */
 @Timeout(600)
+@IntegrationTest
 class IndexDifferentialTest {
     private static final int REQUESTS = Integer.getInteger("requests", RandomCases.of(900));
 

@@ -13,6 +13,7 @@ import dev.tepui.storage.model.expression.RandomExpressions;
 import dev.tepui.storage.model.expression.Update;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Independent
 @Timeout(600)
+@IntegrationTest
 class StatementDifferentialTest {
     private static final int ROUNDS = Integer.getInteger("statements", RandomCases.of(400));
     private static final int PARTITIONS = 3;

@@ -7,6 +7,7 @@ import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.differential.NaiveTransactions.Outcome;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Independent
 @Timeout(600)
+@IntegrationTest
 class TransactionDifferentialTest {
     private static final int ROUNDS = Integer.getInteger("transactions", RandomCases.of(600));
 

@@ -9,6 +9,7 @@ import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@IntegrationTest
 class AccessFileTest {
     /** The operator's tests write this file. */
     private static final Path GOLDEN = Path.of("src/test/resources/golden/access/access.json");

@@ -7,6 +7,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.s3.S3Settings;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@IntegrationTest
 class ConfigurationTest {
     private static final List<StoreLocation> ANYWHERE = List.of(StoreLocation.EVERYWHERE);
 

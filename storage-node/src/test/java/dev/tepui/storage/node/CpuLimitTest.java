@@ -3,12 +3,14 @@ package dev.tepui.storage.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.pool.load.CpuUsage;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class CpuLimitTest {
     @TempDir
     Path directory;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.group.encryption.PoolSecret;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that no plaintext remains in the files of a complete node. */
 @Timeout(120)
+@IntegrationTest
 class EncryptedNodeTest {
     private static final String ADDRESS = new LoopbackNetwork().address(1);
     private static final String MARKER = "nobody-may-read-this";

@@ -2,6 +2,7 @@ package dev.tepui.storage.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,8 +56,8 @@ class EnvironmentReferenceTest {
         assertThat(descriptions().map(cells -> cells[0]))
                 .as("the variables in %s", DESCRIPTIONS)
                 .containsExactlyInAnyOrderElementsOf(read);
-        ReferencePage.verify(
-                "environment.md",
+        GoldenFile.assertPageMatches(
+                Path.of("../docs/reference/environment.md"),
                 Files.readAllLines(DESCRIPTIONS).stream()
                         .filter(line -> !line.startsWith("# "))
                         .map(this::markdown)

@@ -8,6 +8,7 @@ import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.node.keys.KeyServer;
 import dev.tepui.storage.node.keys.KeyServer.Fault;
 import dev.tepui.storage.pool.membership.NodeDirectory;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the startup of a member whose keys only Vault can decrypt. */
 @Timeout(60)
+@IntegrationTest
 class FileEncryptionTest {
     @TempDir
     Path root;

@@ -8,6 +8,7 @@ import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.region.RegionPeers;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a global table on two single-node pools in different regions, connected by a link that can be partitioned. */
 @Independent
 @Timeout(180)
+@IntegrationTest
 class JoinedRegionsTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final Duration PATIENCE = Duration.ofSeconds(60);

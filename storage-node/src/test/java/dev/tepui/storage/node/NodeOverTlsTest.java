@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.certificates.TestCa;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a complete node serves nothing secret without TLS. */
 @Timeout(120)
+@IntegrationTest
 class NodeOverTlsTest {
     private static final String HOST = new LoopbackNetwork().address(1);
 

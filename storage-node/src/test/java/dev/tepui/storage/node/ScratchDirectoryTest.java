@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class ScratchDirectoryTest {
     @TempDir
     Path directory;

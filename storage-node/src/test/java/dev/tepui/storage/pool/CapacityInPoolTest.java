@@ -10,6 +10,7 @@ import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.capacity.LimitedTables;
 import dev.tepui.storage.pool.capacity.TableCapacity;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the members of a real pool share the capacity of a table. */
 @Timeout(180)
+@IntegrationTest
 class CapacityInPoolTest {
     private static final int PER_SECOND = 10;
     private static final int SAVED = 300 * PER_SECOND;

@@ -2,11 +2,12 @@ package dev.tepui.storage.pool;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.CrashPoints.Step;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * regression tests.
  */
 @Slow
+@IntegrationTest
 class CrashesDuringSplitsTest {
     private static final int ROUNDS = Integer.getInteger("rounds", 10);
     private static final int SPLITS = 8;

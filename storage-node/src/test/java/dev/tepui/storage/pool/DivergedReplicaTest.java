@@ -16,6 +16,7 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.PoolInProcess.Node;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares and repairs replicas on JRaft and RocksDB. */
 @Timeout(180)
+@IntegrationTest
 class DivergedReplicaTest {
     private static final ItemKey KEY = Machines.key(1, 7, 1);
     private static final byte[] STORED_KEY = StoreLayout.item(KEY.table(), KEY.hash(), KEY.key());

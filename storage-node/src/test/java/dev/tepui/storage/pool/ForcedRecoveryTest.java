@@ -23,6 +23,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.PoolInProcess.Node;
 import dev.tepui.storage.pool.membership.ForcedRecovery;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Forced recovery on real replicas: which data continues, what is repaired, and who is fenced. */
+@IntegrationTest
 class ForcedRecoveryTest {
     private static final int GROUP = 0;
 

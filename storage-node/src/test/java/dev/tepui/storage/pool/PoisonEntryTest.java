@@ -15,6 +15,7 @@ import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.PoolInProcess.Node;
 import dev.tepui.storage.pool.poison.PoisonEntries;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real replicas get past an entry that fails to apply, and lose nothing else. */
 @Timeout(180)
+@IntegrationTest
 class PoisonEntryTest {
 
     private static final String POISON = "poison";

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.CrashPoints.Step;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests group splits while clients write and members fail. */
 @Timeout(180)
+@IntegrationTest
 class SplitPoolTest {
     @TempDir
     Path root;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.LoopbackNetwork;
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.node.NodeInProcess;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * item's group.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@IntegrationTest
 class AuthenticationTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final int ROUNDS = Integer.getInteger("rounds", Boolean.getBoolean(Slow.PROPERTY) ? 3_000 : 300);

@@ -3,7 +3,8 @@ package dev.tepui.storage.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Slow;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bulk put on three members continues through a split and a killed member, with input larger than their heaps. */
 @Slow
+@IntegrationTest
 class BulkPutProcessTest {
     private static final int FILES = 4;
     private static final int RECORDS = 20_000;

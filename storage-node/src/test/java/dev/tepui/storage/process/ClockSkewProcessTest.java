@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.tepui.storage.SystemTest;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a pool in which one member's clock runs 25 hours ahead, using libfaketime. */
 @SystemTest
 @Timeout(300)
+@IntegrationTest
 class ClockSkewProcessTest {
     private static final int ITEMS = 30;
     private static final String TRIMMING_AGE =

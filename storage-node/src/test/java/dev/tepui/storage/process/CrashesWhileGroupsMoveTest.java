@@ -4,8 +4,9 @@ import static dev.tepui.storage.process.PoolOfProcesses.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * this test has found have their own regression tests.
  */
 @Slow
+@IntegrationTest
 class CrashesWhileGroupsMoveTest {
     private static final int ROUNDS = Integer.getInteger("rounds", 100);
     private static final int ZONES = Integer.getInteger("zones", 1);

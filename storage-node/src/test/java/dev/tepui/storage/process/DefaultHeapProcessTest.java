@@ -12,9 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.LoopbackNetwork;
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.api.dax.RawDax;
 import dev.tepui.storage.api.dax.cbor.CborWriter;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.Socket;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No input exhausts the default heap of 256 MiB. All tests share one process, which exits when it runs out. */
 @SystemTest
+@IntegrationTest
 class DefaultHeapProcessTest {
     private static final String ADDRESS = new LoopbackNetwork().address(1);
     private static final Duration PATIENCE = Duration.ofSeconds(120);

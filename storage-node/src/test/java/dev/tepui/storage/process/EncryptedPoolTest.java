@@ -10,6 +10,7 @@ import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.group.encryption.PoolSecret;
 import dev.tepui.storage.node.NodeInProcess;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Independent
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@IntegrationTest
 class EncryptedPoolTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final String MARKER = "nobody-may-read-this-";

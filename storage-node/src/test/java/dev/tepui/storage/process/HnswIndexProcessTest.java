@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.LoopbackNetwork;
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.group.vector.ClusteredVectors;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @SystemTest
 @Timeout(300)
+@IntegrationTest
 class HnswIndexProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     /** Without the optimizing compiler and SIMD instructions, a build can take minutes on busy cores. */

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.LoopbackNetwork;
-import dev.tepui.storage.SystemTest;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.Writer;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member is killed twice during the same part of an import, as it would be by a file that exhausts its memory. */
 @SystemTest
+@IntegrationTest
 class JobCrashProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 

@@ -8,7 +8,8 @@ import static dev.tepui.storage.process.LargeTable.increments;
 import static dev.tepui.storage.process.LargeTable.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.SystemTest;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Small requests with large effects end no member with the default heap, including one that applies them at once. */
 @SystemTest
 @Timeout(300)
+@IntegrationTest
 class LargeEffectsProcessTest {
 
     @TempDir

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.MemberLauncher;
+import dev.tepui.testing.ProjectFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,10 +21,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs a storage node in a separate process. Each node has its own loopback address, so all use the standard ports. */
@@ -34,7 +34,7 @@ public final class NodeProcess implements AutoCloseable {
     final Path data;
     private final Path log;
     private final Map<String, String> environment = new HashMap<>();
-    private Process process;
+    private ChildProcess process;
 
     /** Creates a node without starting it. Its data and log are under {@code root}. */
     public NodeProcess(Path root, String name, String address) {
@@ -45,17 +45,6 @@ public final class NodeProcess implements AutoCloseable {
         environment.put("TEPUI_GROUPS", "3");
         environment.put("TEPUI_ADDRESS", address);
         environment.put("TEPUI_DATA_DIR", data.toString());
-        environment.putAll(ofTheJvm());
-    }
-
-    private static Map<String, String> ofTheJvm() {
-        try (Stream<String> lines = Files.lines(Path.of("environment"))) {
-            return lines.filter(line -> !line.startsWith("#"))
-                    .map(line -> line.split("=", 2))
-                    .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Sets an environment variable. */
@@ -71,38 +60,23 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Starts the process, or restarts it after it has exited. */
     public NodeProcess start() {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + Path.of("jvm.options").toAbsolutePath(),
-                // The heap of a 1 GiB pod, set explicitly because this process has no container.
-                "-Xmx256m",
-                // Tests start nodes often, so the optimizing compiler costs more than it saves.
-                "-XX:TieredStopAtLevel=1",
-                "-Dlogback.configurationFile="
-                        + Path.of("src/main/resources/logback.xml").toAbsolutePath()));
-        command.addAll(classPathOptions());
-        command.add("dev.tepui.storage.Main");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().keySet().removeIf(key -> key.startsWith("TEPUI_") || key.equals("JAVA_TOOL_OPTIONS"));
-        builder.environment().putAll(environment);
-        try {
-            process = builder.start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        process = launcher().start(environment, Path.of("").toAbsolutePath(), log);
         return this;
     }
 
     /**
      * Uses the packaged node and its AOT cache if {@code build/test} has prepared them, otherwise this JVM's classes.
      */
-    private static List<String> classPathOptions() {
-        Path fastStart = Path.of("target/fast-start/jdk" + Runtime.version().feature() + ".options");
-        return Boolean.getBoolean("tepui.packaged")
-                ? List.of("@" + fastStart.toAbsolutePath())
-                : List.of("-cp", System.getProperty("java.class.path"));
+    private static MemberLauncher launcher() {
+        ProjectFiles project = ProjectFiles.find();
+        List<String> options = new ArrayList<>(List.of("-Dlogback.configurationFile="
+                + Path.of("src/main/resources/logback.xml").toAbsolutePath()));
+        if (Boolean.getBoolean("tepui.packaged")) {
+            options.addAll(project.fastStartOptions());
+            return new MemberLauncher(project, project.storageNodeClassPath(), List.of(), options);
+        }
+        options.add("-XX:TieredStopAtLevel=1");
+        return new MemberLauncher(project, System.getProperty("java.class.path"), List.of(), options);
     }
 
     /** Returns the current Raft log file. Call only while the node is stopped. */
@@ -122,21 +96,22 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Kills the process like {@code kill -9}. */
     public void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+        process.kill();
+        exitCode();
     }
 
     /** Stops the process as the kubelet stops a pod, and returns the exit code. */
     public int terminate() throws InterruptedException {
-        process.destroy();
+        process.terminate();
         return exitCode();
     }
 
     int exitCode() throws InterruptedException {
-        if (!process.waitFor(40, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
+        if (!process.awaitExit(Duration.ofSeconds(40))) {
+            process.kill();
             throw new AssertionError("still running:\n" + log());
         }
-        return process.exitValue();
+        return process.exitCode();
     }
 
     /** Returns the process's log output. */
@@ -229,7 +204,7 @@ public final class NodeProcess implements AutoCloseable {
     @Override
     public void close() {
         if (process != null) {
-            process.destroyForcibly();
+            process.kill();
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.LoopbackNetwork;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the life cycle of a single-node pool and the cases in which the node does not start. */
 @Independent
 @Timeout(180)
+@IntegrationTest
 class NodeProcessTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
 

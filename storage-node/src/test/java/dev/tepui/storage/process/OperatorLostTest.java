@@ -7,6 +7,7 @@ import dev.tepui.storage.Independent;
 import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.node.NodeInProcess;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonArray;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Independent
 @Timeout(180)
+@IntegrationTest
 class OperatorLostTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final List<String> ADDRESSES = NETWORK.addresses(3);

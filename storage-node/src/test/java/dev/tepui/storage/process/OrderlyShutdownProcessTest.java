@@ -5,10 +5,11 @@ import static dev.tepui.storage.process.PoolOfProcesses.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.file.PoolFiles;
 import dev.tepui.storage.archive.file.PoolState;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The drill of a namespace deletion: all members get SIGTERM under writes, and only the object store remains. */
 @SystemTest
+@IntegrationTest
 class OrderlyShutdownProcessTest {
     private static final long SECOND_MILLIS = 1_000;
 

@@ -9,8 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Slow;
-import dev.tepui.storage.SystemTest;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A transaction is a real poison entry for members whose heap is far too small: it ends their processes at once. */
 @SystemTest
 @Timeout(300)
+@IntegrationTest
 class PoisonEntryProcessTest {
 
     /** Unlike other variables, this one overrides the command line. */

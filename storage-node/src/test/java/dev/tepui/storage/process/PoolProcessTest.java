@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.group.store.DamagedFiles;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonArray;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests three node processes in three zones: bootstrap, node failure and disk loss. */
 @Independent
 @Timeout(400)
+@IntegrationTest
 class PoolProcessTest {
     @TempDir
     Path root;

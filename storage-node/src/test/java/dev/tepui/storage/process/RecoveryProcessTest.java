@@ -5,8 +5,9 @@ import static dev.tepui.storage.process.PoolOfProcesses.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Drecovery.rounds=20} runs 20 rounds.
  */
 @SystemTest
+@IntegrationTest
 class RecoveryProcessTest {
     private static final int ROUNDS = Integer.getInteger("recovery.rounds", 1);
     private static final int RESTORES = 3;

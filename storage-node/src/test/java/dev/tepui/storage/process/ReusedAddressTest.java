@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.LoopbackNetwork;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Independent
 @Timeout(300)
+@IntegrationTest
 class ReusedAddressTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final String TABLE = "orders";

@@ -8,6 +8,7 @@ import dev.tepui.storage.LoopbackNetwork;
 import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.api.access.sts.TestIssuer;
 import dev.tepui.storage.model.identity.AccessSettings.Issuer;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a node at its most verbose log level leaks no credentials while clients authenticate, work and fail. */
 @Independent
 @Timeout(120)
+@IntegrationTest
 class SecretsInLogsTest {
     private static final String ADDRESS = new LoopbackNetwork().address(1);
     private static final String HOST = ADDRESS + ":8000";

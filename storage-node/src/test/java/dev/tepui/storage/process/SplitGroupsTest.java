@@ -4,8 +4,9 @@ import static dev.tepui.storage.process.PoolOfProcesses.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the number of rounds; {@code -Dzones=1} tests single-replica groups.
  */
 @Slow
+@IntegrationTest
 class SplitGroupsTest {
     private static final int ROUNDS = Integer.getInteger("rounds", 20);
     private static final int ZONES = Integer.getInteger("zones", 3);

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.LoopbackNetwork;
-import dev.tepui.storage.SystemTest;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a node whose vector memory fills up: no data is lost, the node does not crash, and deletions free memory. */
 @SystemTest
 @Timeout(200)
+@IntegrationTest
 class VectorMemoryProcessTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -15,6 +15,7 @@ import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.NodeInProcess;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Independent
 @ExtendWith(StoredAddressLock.class)
 @Timeout(120)
+@IntegrationTest
 class NewerDataTest {
     private static final int KIND_AT = 1 + 2 * Long.BYTES + 1 + Long.BYTES;
     private static final byte WRITE = 1;

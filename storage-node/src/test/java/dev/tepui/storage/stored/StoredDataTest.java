@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.group.encryption.PoolSecret;
 import dev.tepui.storage.model.policy.PolicyText;
 import dev.tepui.storage.node.NodeInProcess;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Independent
 @ExtendWith(StoredAddressLock.class)
 @Timeout(120)
+@IntegrationTest
 class StoredDataTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

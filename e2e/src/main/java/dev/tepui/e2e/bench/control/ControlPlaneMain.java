@@ -4,7 +4,7 @@ import dev.tepui.e2e.bench.chart.ResultFiles;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.cluster.LocalClusterOptions;
 import dev.tepui.e2e.process.DirectoryTree;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.tepui.e2e.bench.control;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.kube.server.KubernetesApi;
 import dev.tepui.e2e.pool.FakePool;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ProjectFiles;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

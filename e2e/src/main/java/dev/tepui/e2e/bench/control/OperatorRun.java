@@ -1,9 +1,9 @@
 package dev.tepui.e2e.bench.control;
 
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.Metrics;
 import dev.tepui.e2e.process.ProcessUsage;
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.ChildProcess;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

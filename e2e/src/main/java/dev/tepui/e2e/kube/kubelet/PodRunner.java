@@ -2,8 +2,8 @@ package dev.tepui.e2e.kube.kubelet;
 
 import dev.tepui.e2e.kube.event.EventRecorder;
 import dev.tepui.e2e.kube.network.PodNetwork;
-import dev.tepui.e2e.process.ChildProcess;
 import dev.tepui.e2e.process.DirectoryTree;
+import dev.tepui.testing.ChildProcess;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -1,8 +1,7 @@
 package dev.tepui.e2e.bench.chart;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.tepui.e2e.project.ProjectFiles;
+import dev.tepui.testing.GoldenFile;
+import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +18,6 @@ class ChartReferenceTest {
         String drawn = ResultFiles.charts(Files.readString(DOCS.resolve("benchmarks.md")))
                 .get(chart.fileName());
         Path committed = DOCS.resolve("charts").resolve(chart.fileName());
-        if (Boolean.getBoolean("docs.update")) {
-            Files.writeString(committed, drawn);
-        }
-
-        assertThat(committed).as("run `make docs`").hasContent(drawn);
+        GoldenFile.assertPageMatches(committed, drawn);
     }
 }

@@ -12,6 +12,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a node's cache of RBAC decisions against a fake operator whose responses the test controls. */
+@IntegrationTest
 class GrantCacheTest {
     private static final ServiceAccount SHOP = new ServiceAccount("shop", "orders", "session", "ASIA1", null);
     private static final ServiceAccount BANK = new ServiceAccount("bank", "orders", "session", "ASIA2", null);

@@ -6,6 +6,7 @@ import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.model.policy.ConditionKey;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Golden test of the condition keys of requests. The file has one line per operation and request, followed by each
- * action with its keys and their values. {@code -Dgolden.update=true} rewrites the expected values.
+ * action with its keys and their values.
  */
 class RequestConditionKeysTest {
     private static final Path FILE = Path.of("src/test/resources/golden/access/keys.txt");
@@ -36,11 +37,7 @@ class RequestConditionKeysTest {
                 keys(line.substring(0, space), line.substring(space + 1), actual);
             }
         }
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(FILE, actual);
-        } else {
-            assertThat(actual.toString()).isEqualTo(expected);
-        }
+        GoldenFile.assertMatches(FILE, actual.toString());
     }
 
     private static void keys(String operation, String json, StringBuilder out) {

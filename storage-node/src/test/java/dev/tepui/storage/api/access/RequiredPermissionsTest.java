@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.Api;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Golden test of the permissions that requests require. The file has one line per operation and request, followed by
- * each action with its resource, its RBAC permission and its table. {@code -Dgolden.update=true} rewrites the expected
- * permissions.
+ * each action with its resource, its RBAC permission and its table.
  */
 class RequiredPermissionsTest {
     private static final Path FILE = Path.of("src/test/resources/golden/access/demands.txt");
@@ -37,11 +37,7 @@ class RequiredPermissionsTest {
                                 actual.append("    ").append(text(demand)).append('\n'));
             }
         }
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(FILE, actual);
-        } else {
-            assertThat(actual.toString()).isEqualTo(expected);
-        }
+        GoldenFile.assertMatches(FILE, actual.toString());
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.tepui.storage.api.dax.cbor.CborWriter;
 import dev.tepui.storage.api.http.AuthenticatingServer;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Misbehaving clients get an error or are disconnected. None may disturb other clients or leak resources. */
 @Timeout(120)
+@IntegrationTest
 class BadDaxConnectionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final byte[] ENDPOINTS = request(RawDax.ENDPOINTS, out -> {});

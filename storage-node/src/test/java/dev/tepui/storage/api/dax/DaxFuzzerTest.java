@@ -8,6 +8,7 @@ import dev.tepui.storage.api.dax.RawDax.Response;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.testing.IntegrationTest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
  * Single-threaded, so that a seed reproduces its run.
  */
 @Independent
+@IntegrationTest
 class DaxFuzzerTest {
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 10_000);
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@IntegrationTest
 class DaxOverTlsTest {
     private static final String HOST = "127.0.0.1";
     private static final Duration PATIENCE = Duration.ofSeconds(20);

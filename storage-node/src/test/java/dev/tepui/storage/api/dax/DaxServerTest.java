@@ -14,6 +14,7 @@ import dev.tepui.storage.api.http.TestServer.Responded;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@IntegrationTest
 class DaxServerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final String CREATE = "{\"TableName\":\"orders\",\"BillingMode\":\"PAY_PER_REQUEST\","

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Clients keep many connections open and use few of them. */
 @Timeout(120)
+@IntegrationTest
 class IdleDaxConnectionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long BATCH_GET_ITEM = -697851100L;

@@ -7,6 +7,7 @@ import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of the API's TLS port. */
 @Timeout(120)
+@IntegrationTest
 class ApiOverTlsTest {
     private static final String HOST = "127.0.0.1";
 

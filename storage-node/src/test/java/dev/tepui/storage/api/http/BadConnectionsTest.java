@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Every misbehaving connection must be closed, and none may disturb the others. */
 @Timeout(60)
+@IntegrationTest
 class BadConnectionsTest {
     private static final String HEAD = "POST / HTTP/1.1\r\nHost: x\r\nX-Amz-Target: DynamoDB_20120810.ListTables\r\n"
             + "Content-Type: application/x-amz-json-1.0\r\n";

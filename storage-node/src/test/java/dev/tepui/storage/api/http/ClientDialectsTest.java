@@ -6,6 +6,7 @@ import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends requests as clients do that differ from the official SDKs, to a server that requires authentication. */
+@IntegrationTest
 class ClientDialectsTest {
     private static final String HOST = "127.0.0.1";
     private static final Map<String, String> LIST = Map.of("x-amz-target", "DynamoDB_20120810.ListTables");

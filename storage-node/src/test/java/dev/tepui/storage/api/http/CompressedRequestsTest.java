@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.connection.ApiServerConfig;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compression in both directions, over the wire. */
 @Timeout(60)
+@IntegrationTest
 class CompressedRequestsTest {
     private static final String LONG = "x".repeat(2000);
     private static final String PUT =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.connection.ApiServerConfig;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Responses of several megabytes, to clients that read them and to clients that do not. */
 @Timeout(120)
+@IntegrationTest
 class LargeResponsesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int ITEMS = 60;

@@ -1,7 +1,7 @@
 package dev.tepui.storage.api.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.tepui.testing.GoldenFile;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +15,13 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Golden test of the wire format. Each file in {@code golden/wire} is one connection, in which each request ({@code >})
- * is followed by its response ({@code <}) with all headers. {@code -Dgolden.update=true} rewrites the responses.
+ * is followed by its response ({@code <}) with all headers.
  *
  * <p>{@code Host} is always added, and {@code Content-Length} is added to requests that have a body without their own
  * framing. The lines after a response with status 100 are sent verbatim.
  */
 @Timeout(60)
+@IntegrationTest
 class WireTest {
     private static final Path FILES = Path.of("src/test/resources/golden/wire");
 
@@ -53,11 +54,7 @@ class WireTest {
                 }
             }
         }
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(file, actual);
-        } else {
-            assertThat(actual.toString()).isEqualTo(expected);
-        }
+        GoldenFile.assertMatches(file, actual.toString());
     }
 
     private static String framed(List<String> lines) {

@@ -17,6 +17,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Batches that partly fail. {@link GoldenTest} covers the successful ones. */
 @Timeout(60)
+@IntegrationTest
 class BatchOperationsTest {
     private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
 

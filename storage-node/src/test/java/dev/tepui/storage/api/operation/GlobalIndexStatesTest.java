@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.TableIndex;
+import dev.tepui.testing.IntegrationTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The API's behaviour in each state of a global secondary index, from creation to deletion. */
 @Timeout(60)
+@IntegrationTest
 class GlobalIndexStatesTest {
     private static final String QUERY = "{\"TableName\":\"items\",\"IndexName\":\"byColour\","
             + "\"KeyConditionExpression\":\"colour = :c\",\"ExpressionAttributeValues\":{\":c\":{\"S\":\"red\"}}}";

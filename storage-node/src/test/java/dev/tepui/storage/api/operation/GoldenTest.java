@@ -12,6 +12,8 @@ import dev.tepui.storage.api.policy.PolicyOperations;
 import dev.tepui.storage.api.region.GlobalTableOperations;
 import dev.tepui.storage.api.scaling.ScalingOperations;
 import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.testing.GoldenFile;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +28,10 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Golden tests per operation. Each file in {@code golden/api} contains requests (a line with the operation and body),
- * each followed by its response (status and body). {@code -Dgolden.update=true} rewrites the responses.
+ * each followed by its response (status and body).
  */
 @Timeout(60)
+@IntegrationTest
 class GoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden/api");
 
@@ -84,10 +87,6 @@ class GoldenTest {
                 }
             }
         }
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(file, actual);
-        } else {
-            assertThat(actual.toString()).isEqualTo(expected);
-        }
+        GoldenFile.assertMatches(file, actual.toString());
     }
 }

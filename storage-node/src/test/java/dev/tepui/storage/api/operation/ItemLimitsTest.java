@@ -3,6 +3,7 @@ package dev.tepui.storage.api.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.testing.IntegrationTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The exact size limits of items, and which errors take precedence. The key {@code id} of item 1 takes 4 bytes. */
 @Timeout(60)
+@IntegrationTest
 class ItemLimitsTest {
     private static final int MAX = 409_600;
     private static final String TOO_LARGE = "\"message\":\"Item size has exceeded the maximum allowed size\"";

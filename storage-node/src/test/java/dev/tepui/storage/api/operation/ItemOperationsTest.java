@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.testing.IntegrationTest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@IntegrationTest
 class ItemOperationsTest {
     private static final Pattern IDS = Pattern.compile("\"id\":\\{\"N\":\"(\\d+)\"}");
     private static final Pattern LAST = Pattern.compile("\"LastEvaluatedKey\":(\\{.*?}})");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * the test sorts and filters.
  */
 @Timeout(120)
+@IntegrationTest
 class PagingTest {
     private static final int ITEMS = 300;
     private static final int PARTITIONS = 4;

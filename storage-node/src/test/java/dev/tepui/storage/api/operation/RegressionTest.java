@@ -3,6 +3,8 @@ package dev.tepui.storage.api.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.testing.GoldenFile;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -20,9 +22,9 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>A line that starts with {@code >} holds an operation and its body. The next line starts with {@code <} and holds
  * the HTTP status and the response. In both, <code>${x*n}</code> stands for the character x, n times.
- * {@code -Dgolden.update=true} rewrites the responses.
  */
 @Timeout(180)
+@IntegrationTest
 class RegressionTest {
     private static final Path FILES = Path.of("src/test/resources/golden/regression");
     private static final Pattern ABBREVIATION = Pattern.compile("\\$\\{(.)\\*(\\d+)}");
@@ -66,7 +68,7 @@ class RegressionTest {
                 }
             }
         }
-        if (Boolean.getBoolean("golden.update")) {
+        if (GoldenFile.isUpdating()) {
             Files.write(FILES.resolve(name), rewritten);
             changes.clear();
         }

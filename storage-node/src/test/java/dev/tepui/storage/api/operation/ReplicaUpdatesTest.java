@@ -13,6 +13,7 @@ import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.model.table.TableReplicas;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.pool.region.ReplicaErrors;
+import dev.tepui.testing.IntegrationTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The exact responses of UpdateTable for replica updates, and the requests that it sends to other regions. */
 @Timeout(60)
+@IntegrationTest
 class ReplicaUpdatesTest {
     private static final String ONLY = "One or more parameter values were invalid: ";
     private static final TestServer SERVER = new TestServer();

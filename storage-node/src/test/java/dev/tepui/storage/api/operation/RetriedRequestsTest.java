@@ -3,6 +3,7 @@ package dev.tepui.storage.api.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.testing.IntegrationTest;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Retries with the headers that AWS SDKs send after the response to an earlier attempt was lost. */
 @Timeout(60)
+@IntegrationTest
 class RetriedRequestsTest {
     private static final String ADD = "{\"TableName\":\"counters\",\"Key\":{\"pk\":{\"S\":\"a\"}},"
             + "\"UpdateExpression\":\"ADD n :one\",\"ExpressionAttributeValues\":{\":one\":{\"N\":\"1\"}},"

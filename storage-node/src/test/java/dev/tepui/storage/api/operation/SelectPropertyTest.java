@@ -16,6 +16,7 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.wire.json.ItemJson;
 import dev.tepui.storage.wire.json.JsonText;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 /** A SELECT returns exactly the items that match its WHERE clause, regardless of access path and page size. */
 @Independent
 @Timeout(120)
+@IntegrationTest
 class SelectPropertyTest {
     private static final String CREATE = "{\"TableName\":\"orders\",\"BillingMode\":\"PAY_PER_REQUEST\","
             + "\"AttributeDefinitions\":[{\"AttributeName\":\"h\",\"AttributeType\":\"S\"},"

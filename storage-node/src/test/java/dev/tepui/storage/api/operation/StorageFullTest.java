@@ -18,6 +18,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The behaviour that clients see while all groups' disks, or their members' vector memory, are almost full. */
 @Timeout(60)
+@IntegrationTest
 class StorageFullTest {
     private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
     private static final String REJECTION =

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.pool.capacity.FixedCapacities;
 import dev.tepui.storage.pool.capacity.TableCapacity.Limit;
+import dev.tepui.testing.IntegrationTest;
 import java.net.http.HttpResponse;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The capacity that requests consume, and the errors that clients get when it is exhausted. */
 @Timeout(60)
+@IntegrationTest
 class ThrottlingErrorsTest {
     private static final ScalableDimension READS = new ScalableDimension("orders", null, Units.READ);
     private static final ScalableDimension WRITES = new ScalableDimension("orders", null, Units.WRITE);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.table.TableIndex;
+import dev.tepui.testing.IntegrationTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
  * The API's behaviour in each state of a vector index, from creation to deletion. Apostrophes stand for double quotes.
  */
 @Timeout(60)
+@IntegrationTest
 class VectorIndexStatesTest {
     private static final String INDEX = "{'IndexName':'near','VectorAttribute':{'AttributeName':'emb'},"
             + "'Projection':{'ProjectionType':'ALL'},'Dimensions':2,'DistanceFunction':'EUCLIDEAN'}";

@@ -1,13 +1,12 @@
 package dev.tepui.storage.api.partiql;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.expression.ExpressionRenderer;
 import dev.tepui.storage.model.expression.KeyCondition.KeyAttribute;
 import dev.tepui.storage.model.expression.KeyCondition.Keys;
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /**
  * Golden test of statement compilation, one statement per line. The result is either DynamoDB's error message, or the
  * table, the equivalent expressions and, for a SELECT, its plan for a table with the keys h (S) and r (N).
- * {@code -Dgolden.update=true} rewrites the results.
  */
 class StatementGoldenTest {
     private static final Path FILE = Path.of("src/test/resources/golden/partiql/statements.txt");
@@ -40,11 +38,7 @@ class StatementGoldenTest {
             String statement = line.substring(0, arrow);
             actual.append(statement).append(ARROW).append(meaning(statement)).append('\n');
         }
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(FILE, actual);
-        } else {
-            assertThat(actual.toString()).isEqualTo(expected);
-        }
+        GoldenFile.assertMatches(FILE, actual.toString());
     }
 
     private static String meaning(String statement) {

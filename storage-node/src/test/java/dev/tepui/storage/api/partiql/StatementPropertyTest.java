@@ -8,6 +8,7 @@ import dev.tepui.storage.model.expression.ExpressionRules;
 import dev.tepui.storage.model.expression.RandomExpressions;
 import dev.tepui.storage.model.expression.Update;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
  * Any condition or update that is rendered as PartiQL compiles to the same tree, and so behaves like its expression.
  */
 @Timeout(60)
+@IntegrationTest
 class StatementPropertyTest {
     private static final int ROUNDS = 2_000;
 

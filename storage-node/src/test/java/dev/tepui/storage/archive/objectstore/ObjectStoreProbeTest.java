@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe.State;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class ObjectStoreProbeTest {
     @TempDir
     private Path directory;

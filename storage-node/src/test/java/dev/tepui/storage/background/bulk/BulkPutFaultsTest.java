@@ -21,6 +21,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests bulk puts that are cancelled, interrupted or denied, or whose table or groups change while they run. */
+@IntegrationTest
 class BulkPutFaultsTest {
     @TempDir
     private static Path directory;

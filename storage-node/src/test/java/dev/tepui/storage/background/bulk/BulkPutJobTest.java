@@ -5,6 +5,7 @@ import static dev.tepui.storage.background.bulk.BulkPutServer.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what bulk puts write and report, through the API and on the real state machines. */
+@IntegrationTest
 class BulkPutJobTest {
     @TempDir
     private static Path directory;

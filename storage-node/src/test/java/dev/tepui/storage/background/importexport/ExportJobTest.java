@@ -35,6 +35,7 @@ import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.IntegrationTest;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -65,6 +66,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that exports are compatible with scripts written for AWS: manifests, checksums, and the right items in the
  * listed files.
  */
+@IntegrationTest
 class ExportJobTest {
     private static final ApiModel MODEL = ApiModel.load(Set.of("ExportTableToPointInTime"));
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -25,6 +25,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.IntegrationTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests import jobs on the real state machines. */
+@IntegrationTest
 class ImportJobTest {
     private static final ApiModel MODEL =
             ApiModel.load(Set.of("ImportTable", "CreateTable", "PutItem", "DescribeLimits"));

@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks on the real state machines that jobs which cannot succeed eventually fail. */
+@IntegrationTest
 class JobRetriesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -5,7 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.LoopbackNetwork;
-import dev.tepui.storage.Slow;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Migrates tables from one node to another. The scenarios mostly wait for quiet streams, so they run concurrently. */
 @Independent
 @Timeout(240)
+@IntegrationTest
 class LiveMigrationTest {
     private static final LoopbackNetwork NETWORK = new LoopbackNetwork();
     private static final String IMAGES = "NEW_IMAGE";

@@ -19,6 +19,7 @@ import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.ReplicationProgress;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests anti-entropy between three regions with real groups. */
 @Timeout(120)
+@IntegrationTest
 class AntiEntropyTest {
     private static final String EAST = "us-east-1";
     private static final String WEST = "us-west-2";

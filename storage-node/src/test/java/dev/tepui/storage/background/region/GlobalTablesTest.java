@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.background.delivery.Backlog;
 import dev.tepui.storage.model.region.RegionRequest;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests global tables from a client's perspective. Everything except the network and replication is real. */
 @Timeout(120)
+@IntegrationTest
 class GlobalTablesTest {
     private static final String EAST = "us-east-1";
     private static final String WEST = "us-west-2";

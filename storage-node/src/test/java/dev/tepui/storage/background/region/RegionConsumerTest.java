@@ -20,6 +20,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.region.RegionContact;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.testing.IntegrationTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests sending to and receiving from another region under faults. */
 @Timeout(60)
+@IntegrationTest
 class RegionConsumerTest {
     private static final String HERE = "us-east-1";
     private static final String THERE = "eu-west-1";

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.region.RegionRequest;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the handling of requests from another region, including retries. */
 @Timeout(60)
+@IntegrationTest
 class RegionRequestHandlerTest {
     private static final String EAST = "us-east-1";
     private static final String WEST = "us-west-2";

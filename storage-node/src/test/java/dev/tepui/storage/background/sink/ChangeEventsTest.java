@@ -20,20 +20,20 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.testing.GoldenFile;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.jackson.JsonFormat;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Compares the requests that a receiver gets with golden files. {@code -Dgolden.update=true} rewrites the files. */
+/** Compares the requests that a receiver gets with golden files. */
 class ChangeEventsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/sink");
 
@@ -170,10 +170,7 @@ class ChangeEventsTest {
     private static void compare(String name, byte[] body) throws IOException {
         Path file = GOLDEN.resolve(name);
         String text = new String(body, StandardCharsets.UTF_8).replace("},{", "},\n{") + "\n";
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(file, text);
-        }
-        assertThat(text).isEqualTo(Files.readString(file));
+        GoldenFile.assertMatches(file, text);
         if (!text.startsWith("[")) {
             assertThat(new JsonFormat().deserialize(body).getType()).startsWith("dev.tepui.dynamodb.");
         }

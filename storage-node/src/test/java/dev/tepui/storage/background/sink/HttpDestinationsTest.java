@@ -16,6 +16,7 @@ import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.node.metrics.DeliveryMetrics;
 import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.wire.json.SequenceNumber;
+import dev.tepui.testing.IntegrationTest;
 import io.prometheus.client.CollectorRegistry;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests credentials and the Lambda format against real HTTP and HTTPS servers. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@IntegrationTest
 class HttpDestinationsTest {
     private static final Leadership LEADER = new AssumedLeadership(0, group -> true);
     private static final List<Change> CHANGES = List.of(ChangeEventsTest.INSERT, ChangeEventsTest.MODIFY);

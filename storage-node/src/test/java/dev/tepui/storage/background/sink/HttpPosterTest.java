@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.background.sink.destination.SendOutcome;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests against a server that simulates every kind of receiver behaviour. */
 @Timeout(60)
+@IntegrationTest
 class HttpPosterTest {
     private final Vertx vertx = Vertx.vertx();
     private final HttpPoster poster = new HttpPoster(vertx);

@@ -3,11 +3,13 @@ package dev.tepui.storage.group.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests pool keys that only a key service can decrypt. */
+@IntegrationTest
 class UnwrappedKeyCacheTest {
     private static final byte[] KEY = new byte[Aes.KEY_BYTES];
 

@@ -20,6 +20,7 @@ import dev.tepui.storage.model.comparison.RangeDigest;
 import dev.tepui.storage.model.comparison.StateKey;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class ComparedReplicaTest {
     private static final Shard SHARD = new Shard(0, 0, 999);
 

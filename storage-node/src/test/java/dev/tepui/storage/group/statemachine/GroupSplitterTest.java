@@ -28,6 +28,7 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the split of group 0, the only initial group of a pool, which creates group 1. */
+@IntegrationTest
 class GroupSplitterTest {
     private static final int TABLE = 1;
     private static final int FIRST_HASH = 0x8000;

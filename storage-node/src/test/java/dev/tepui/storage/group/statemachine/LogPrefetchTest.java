@@ -16,6 +16,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.testing.IntegrationTest;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class LogPrefetchTest {
     private static final int TABLE = 7;
     private static final int BATCH = 20;

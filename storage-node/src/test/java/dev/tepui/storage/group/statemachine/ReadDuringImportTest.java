@@ -12,6 +12,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a read fails if it overlaps a snapshot import, because it may have seen parts of two states, or of
  * neither.
  */
+@IntegrationTest
 class ReadDuringImportTest {
     private static final Shard SHARD = new Shard(1, 0, 100);
     private static final Read READ = new Read.GetItem(Machines.key(1, 7, 1));

@@ -23,6 +23,7 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * replica's state, or has no memory for them.
  */
 @Independent
+@IntegrationTest
 class VectorSearchPropertyTest {
     private static final int INDEX = 17;
     private static final int FIRST_HASH = 0x9000;

@@ -8,6 +8,7 @@ import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * all replicas of a node share the store.
  */
 @Timeout(60)
+@IntegrationTest
 class StoreContractTest {
     /** Opens a store in a directory. */
     interface Opening {

@@ -18,6 +18,7 @@ import dev.tepui.storage.model.index.Distance;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@IntegrationTest
 class GroupVectorsTest {
     private static final int INDEX = 5;
     private static final int DIMENSIONS = 1_024;

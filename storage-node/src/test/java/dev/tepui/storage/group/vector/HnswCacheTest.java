@@ -3,7 +3,6 @@ package dev.tepui.storage.group.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.group.encryption.DataKey;
 import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.encryption.KeyRing;
@@ -21,6 +20,8 @@ import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Saves one HNSW index, restarts on its file, and compares searches with a full scan of the store. */
 @Timeout(300)
+@IntegrationTest
 class HnswCacheTest {
     private static final int INDEX = 5;
     private static final int DIMENSIONS = 32;

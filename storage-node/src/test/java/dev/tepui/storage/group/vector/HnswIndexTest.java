@@ -19,6 +19,7 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the results of HNSW searches with a full scan of the store. */
 @Timeout(300)
+@IntegrationTest
 class HnswIndexTest {
     private static final int INDEX = 5;
     private static final int DIMENSIONS = 64;

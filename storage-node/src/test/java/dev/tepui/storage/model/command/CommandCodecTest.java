@@ -54,6 +54,7 @@ import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.model.table.TableStream;
 import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -390,18 +391,14 @@ class CommandCodecTest {
         all.put("read-reply-no-such-table", new ReadReply.NoSuchTable());
     }
 
-    /** Logs and nodes of other versions hold these bytes. {@code -Dgolden.update=true} rewrites the files. */
+    /** Logs and nodes of other versions hold these bytes. */
     @TestFactory
     Stream<DynamicTest> shouldKeepTheBytes() {
         return messages().entrySet().stream()
                 .map(entry -> DynamicTest.dynamicTest(entry.getKey(), () -> {
                     Path file = GOLDEN.resolve(entry.getKey() + ".hex");
                     String hex = HexFormat.of().formatHex(encode(entry.getValue())) + "\n";
-                    if (Boolean.getBoolean("golden.update")) {
-                        Files.createDirectories(GOLDEN);
-                        Files.writeString(file, hex);
-                    }
-                    assertThat(hex).isEqualTo(Files.readString(file));
+                    GoldenFile.assertMatches(file, hex);
                     byte[] golden =
                             HexFormat.of().parseHex(Files.readString(file).strip());
                     assertThat(decoder(entry.getKey()).apply(golden)).isEqualTo(entry.getValue());

@@ -10,8 +10,8 @@ import dev.tepui.storage.model.table.StreamSink.Start;
 import dev.tepui.storage.model.table.StreamSinks;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.TableSink;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,10 +35,7 @@ class SinkCodecTest {
         SinkCodec.put(out, sinks);
 
         String hex = HexFormat.of().formatHex(out.toByteArray()) + "\n";
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(GOLDEN, hex);
-        }
-        assertThat(hex).isEqualTo(Files.readString(GOLDEN));
+        GoldenFile.assertMatches(GOLDEN, hex);
         BinaryReader in = new BinaryReader(out.toByteArray());
         assertThat(SinkCodec.getAll(in)).isEqualTo(sinks);
         in.expectEnd();

@@ -1,10 +1,9 @@
 package dev.tepui.storage.model.expression;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.wire.json.ItemJson;
 import dev.tepui.storage.wire.json.JsonText;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Golden tests with one expression per line and its result: the rendered syntax tree, or DynamoDB's error text. Most of
- * the messages are not verified against the service. {@code -Dgolden.update=true} rewrites the files.
+ * the messages are not verified against the service.
  */
 class ExpressionGoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden/expression");
@@ -53,11 +52,7 @@ class ExpressionGoldenTest {
                 actual.append(rejected.getMessage()).append('\n');
             }
         }
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(FILES.resolve(file), actual);
-        } else {
-            assertThat(actual.toString()).isEqualTo(expected);
-        }
+        GoldenFile.assertMatches(FILES.resolve(file), actual.toString());
     }
 
     private static String condition(String expression) {

@@ -38,6 +38,7 @@ import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.IntegrationTest;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Gauge;
 import io.vertx.core.Vertx;
@@ -68,6 +69,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the admin port over real HTTP. Bodies are checked against the golden files that the operator's tests also read.
  */
 @Timeout(60)
+@IntegrationTest
 class AdminServerTest {
     private static final long NOW_MILLIS = 1_764_000_000_000L;
     private static final Path GOLDEN = Path.of("src/test/resources/golden/admin");

@@ -24,6 +24,7 @@ import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.GoldenFile;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -36,10 +37,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the backup responses against golden files that the operator's tests also read. -Dgolden.update=true rewrites
- * them.
- */
+/** Tests the backup responses against golden files that the operator's tests also read. */
 class BackupAdminTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/admin");
     private static final long NOW_MILLIS = 1_764_000_060_000L;
@@ -108,10 +106,7 @@ class BackupAdminTest {
     private static void assertGolden(CompletionStage<AdminResponse> response, String name) throws IOException {
         assertThat(respond(response).status()).isEqualTo(200);
         JsonObject body = new JsonObject(Buffer.buffer(respond(response).body()));
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(GOLDEN.resolve(name), body.encodePrettily() + "\n");
-        }
-        assertThat(body).isEqualTo(new JsonObject(read(name)));
+        GoldenFile.assertMatches(GOLDEN.resolve(name), body.encodePrettily() + "\n");
     }
 
     private CompletionStage<AdminResponse> post() throws IOException {

@@ -20,6 +20,7 @@ import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.GoldenFile;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests a migration in the admin API. -Dgolden.update=true rewrites the node's response. */
+/** Tests a migration in the admin API. */
 class MigrationJsonTest {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden/admin");
@@ -109,10 +110,7 @@ class MigrationJsonTest {
         JsonObject state = put(manifest());
 
         Path golden = GOLDEN.resolve("table-state-with-migration.json");
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(golden, state.encodePrettily() + "\n");
-        }
-        assertThat(state).isEqualTo(new JsonObject(Files.readString(golden)));
+        GoldenFile.assertMatches(golden, state.encodePrettily() + "\n");
         assertThat(state().getJsonObject("definition")).isEqualTo(manifest().getJsonObject("migration"));
     }
 

@@ -19,6 +19,7 @@ import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.GoldenFile;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -33,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the auto scaling ranges that a Table resource declares. The operator reads and writes the same golden files.
- * -Dgolden.update=true rewrites the node's responses.
  */
 class ScalingJsonTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/admin");
@@ -91,10 +91,7 @@ class ScalingJsonTest {
     void shouldDeclareAndShowWhatIsScaledAsTheGoldenFiles() throws IOException {
         raise(PoolFeature.SPLITS.since());
         JsonObject state = put(manifest());
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(GOLDEN.resolve(STATE), state.encodePrettily() + "\n");
-        }
-        assertThat(state).isEqualTo(golden(STATE));
+        GoldenFile.assertMatches(GOLDEN.resolve(STATE), state.encodePrettily() + "\n");
         assertThat(state.getJsonObject("autoscaling")).isEqualTo(manifest().getJsonObject("autoscaling"));
 
         tables.change("orders", TableChange.ofUnits(null, new Throughput(0, 300)));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.tepui.storage.group.encryption.KeyService;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.node.keys.KeyServer.Fault;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /** Tests the requests that members send to Vault and AWS KMS, and how they handle the responses. */
+@IntegrationTest
 class KeyServicesTest {
     private static final byte[] KEY = "thirty-two bytes, as keys have..".getBytes(StandardCharsets.UTF_8);
 

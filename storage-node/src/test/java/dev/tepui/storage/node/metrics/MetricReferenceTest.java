@@ -2,9 +2,9 @@ package dev.tepui.storage.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.GoldenFile;
 import io.prometheus.client.Collector;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Locale;
@@ -50,13 +50,7 @@ class MetricReferenceTest {
                 .map(metric -> row(metric, types.get(metric.id())))
                 .collect(Collectors.joining("", HEADER, ""));
 
-        if (Boolean.getBoolean("docs.update")) {
-            Files.createDirectories(PAGE.getParent());
-            Files.writeString(PAGE, page);
-        }
-        assertThat(Files.readString(PAGE))
-                .as("%s is out of date; run `make docs`", PAGE)
-                .isEqualTo(page);
+        GoldenFile.assertPageMatches(PAGE, page);
     }
 
     private static String row(Metric metric, Collector.Type type) {

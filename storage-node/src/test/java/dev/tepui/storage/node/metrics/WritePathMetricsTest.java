@@ -7,6 +7,7 @@ import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.store.WriteStalls;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
+import dev.tepui.testing.IntegrationTest;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class WritePathMetricsTest {
     private final LatencyHistogram fsyncs = new LatencyHistogram();
     private final LatencyHistogram commits = new LatencyHistogram();

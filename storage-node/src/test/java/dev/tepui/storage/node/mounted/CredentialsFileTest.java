@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@IntegrationTest
 class CredentialsFileTest {
     /** The operator's tests compare their output with this file. */
     private static final Path GOLDEN = Path.of("src/test/resources/golden/access/credentials.json");

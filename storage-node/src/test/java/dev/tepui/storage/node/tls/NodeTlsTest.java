@@ -8,6 +8,7 @@ import dev.tepui.storage.certificates.TestCa.Issued;
 import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.simulation.LocalScheduler;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a node loads and reloads its TLS files. */
+@IntegrationTest
 class NodeTlsTest {
     private static final String HOST = "default-a-0.default-members.shop.svc";
     private static final String ALL_MEMBERS = "*.default-members.shop.svc";

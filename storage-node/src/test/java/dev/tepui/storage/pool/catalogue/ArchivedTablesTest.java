@@ -24,6 +24,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the life cycle of tables with backups, from creation to deletion, on real groups. */
 @Timeout(60)
+@IntegrationTest
 class ArchivedTablesTest {
     private static final String ARN = "arn:aws:dynamodb:local:000000000000:table/";
     private static final long MINUTE = 60_000;

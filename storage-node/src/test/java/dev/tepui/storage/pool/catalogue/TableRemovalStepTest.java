@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.MemoryTables;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests table deletion and catching up with the catalogue. */
 @Timeout(60)
+@IntegrationTest
 class TableRemovalStepTest {
     private static final int GROUPS = 3;
 

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.membership.Membership.Phase;
 import dev.tepui.storage.simulation.FakeGroup;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how members acquire and release replicas while groups move between cells. */
 @Timeout(60)
+@IntegrationTest
 class MembershipDuringMovesTest {
     @TempDir
     Path root;

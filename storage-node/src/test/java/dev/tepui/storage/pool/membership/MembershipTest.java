@@ -11,6 +11,7 @@ import dev.tepui.storage.pool.membership.Membership.Phase;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.simulation.FakeGroup;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests bootstrapping a pool and rejoining it. */
 @Timeout(60)
+@IntegrationTest
 class MembershipTest {
     private static final String[] ALL = {"a0", "b0", "c0"};
 

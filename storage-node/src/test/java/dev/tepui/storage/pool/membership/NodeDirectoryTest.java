@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.pool.membership.DataDirectoryException.Kind;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class NodeDirectoryTest {
     @TempDir
     Path root;

@@ -2,10 +2,12 @@ package dev.tepui.storage.pool.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class PoolBootstrapTest {
     @Test
     void shouldNotStartAReplicaBeforeEveryCellHasBootstrappedAMajority(@TempDir Path root) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.simulation.FakeGroup;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests groups created by a split on members that did not take part in the split. */
 @Timeout(30)
+@IntegrationTest
 class SplitBootstrapperTest {
     @TempDir
     Path root;

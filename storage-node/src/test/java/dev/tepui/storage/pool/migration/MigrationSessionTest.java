@@ -32,6 +32,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.delivery.LoggedGroup;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class MigrationSessionTest {
 
     private static final Reply PROTECTED =

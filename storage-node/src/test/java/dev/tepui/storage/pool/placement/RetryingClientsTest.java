@@ -29,6 +29,7 @@ import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * any node after a failure, and after a timeout while the request is still in flight.
  */
 @Timeout(60)
+@IntegrationTest
 class RetryingClientsTest {
     private static final int CLIENTS = 8;
     private static final int ROUNDS = 40;

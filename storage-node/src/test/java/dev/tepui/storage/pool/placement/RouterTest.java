@@ -27,6 +27,7 @@ import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the routers of three nodes, with simulated replication and an unreliable network. */
 @Timeout(60)
+@IntegrationTest
 class RouterTest {
     private static final List<String> ADDRESSES = List.of("a0:1", "b0:1", "c0:1");
 

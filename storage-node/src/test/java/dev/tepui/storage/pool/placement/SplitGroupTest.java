@@ -23,6 +23,7 @@ import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * replication and an unreliable network. The newest group always owns the item.
  */
 @Timeout(60)
+@IntegrationTest
 class SplitGroupTest {
     private static final int GROUPS = 3;
     private static final Reply WRITTEN = new Reply.Written(null, null, new Reply.Footprint(0, 1, List.of(), 0));

@@ -7,6 +7,7 @@ import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the pool sends its token only to the operator, not to an impostor at the operator's address. */
 @Timeout(60)
+@IntegrationTest
 class OperatorOverTlsTest {
     @TempDir
     Path directory;

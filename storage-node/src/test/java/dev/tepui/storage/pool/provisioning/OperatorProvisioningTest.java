@@ -22,6 +22,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
 import dev.tepui.storage.simulation.MemoryTables;
 import dev.tepui.storage.simulation.VirtualTime;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.URI;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests provisioning against a fake operator HTTP server. */
 @Timeout(60)
+@IntegrationTest
 class OperatorProvisioningTest {
     private static final TableDefinition ORDERS = new TableDefinition(
             "orders",

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.URI;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests access and token reviews against a fake operator HTTP server. */
 @Timeout(60)
+@IntegrationTest
 class OperatorReviewsTest {
     private static final List<Grant> GRANTS =
             List.of(new Grant(Permission.READ_ITEMS, "orders"), new Grant(Permission.LIST_TABLES, null));

@@ -21,6 +21,7 @@ import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
 import dev.tepui.storage.simulation.LocalScheduler;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests calls from the west region to the east region over real connections with real certificates. */
 @Timeout(60)
+@IntegrationTest
 class RegionLinkTest {
     private static final String EAST = "us-east-1";
     private static final String WEST = "eu-west-1";

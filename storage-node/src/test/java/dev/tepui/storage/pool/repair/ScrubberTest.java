@@ -9,6 +9,7 @@ import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.task.OperationalException;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class ScrubberTest {
 
     private static final long WEEK_MILLIS = Duration.ofDays(7).toMillis();

@@ -3,8 +3,6 @@ package dev.tepui.storage.pool.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.Independent;
-import dev.tepui.storage.Slow;
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
@@ -21,6 +19,9 @@ import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
+import dev.tepui.testing.SystemTest;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Independent
 @Timeout(300)
+@IntegrationTest
 class CommitProtocolTest {
     private static final int TABLE = 1;
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.globaltable.RegionTable.Version;
 import dev.tepui.storage.simulation.globaltable.RegionTable.Write;
+import dev.tepui.testing.IntegrationTest;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Objects;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Independent
 @Timeout(120)
+@IntegrationTest
 class GlobalTableTest {
     private static final int RUNS = Integer.getInteger("simulation.runs", RandomCases.of(1_000));
     private static final int STEPS = 120;

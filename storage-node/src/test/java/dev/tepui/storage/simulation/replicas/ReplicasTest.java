@@ -9,6 +9,7 @@ import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Independent
 @Timeout(120)
+@IntegrationTest
 class ReplicasTest {
     private static final List<Shard> SHARDS = List.of(new Shard(0, 0, 0x7FFF), new Shard(1, 0x8000, 0xFFFF));
     private static final int RUNS = Integer.getInteger("simulation.runs", RandomCases.of(5));

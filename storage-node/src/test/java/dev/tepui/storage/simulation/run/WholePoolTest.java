@@ -2,10 +2,11 @@ package dev.tepui.storage.simulation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.kernel.Situation;
 import dev.tepui.storage.simulation.workload.Feature;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the simulation of a whole pool for about a minute, and with {@code SLOW=1} for half an hour. */
 @Timeout(value = 90, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@IntegrationTest
 class WholePoolTest {
     private static final boolean IS_SLOW = Boolean.getBoolean(Slow.PROPERTY);
     private static final int RUNS = IS_SLOW ? 2_000 : 8;

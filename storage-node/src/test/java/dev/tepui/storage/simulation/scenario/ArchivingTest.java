@@ -8,6 +8,7 @@ import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a table's recovery points over minutes, and during an outage of the object store. */
+@IntegrationTest
 class ArchivingTest {
     private static final String TABLE = "orders";
     private static final Map<String, String> EVERY_SECOND = Map.of("TEPUI_ARCHIVE_SECONDS", "1");

@@ -9,6 +9,7 @@ import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults that repairs once made worse. The random runs meet them only now and then. */
+@IntegrationTest
 class DiskFaultsTest {
     private static final Setup ONE_GROUP = new Setup(1, 1, 1, PoolVersion.NEWEST, Map.of());
     private static final long WHOLE_WITHIN_MILLIS = 120_000;

@@ -6,6 +6,7 @@ import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedAccount;
 import dev.tepui.storage.simulation.cluster.SinkHandler;
 import dev.tepui.storage.simulation.cluster.SinkReceiver;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which batches a function receives, and when. */
+@IntegrationTest
 class FunctionBatchesTest {
     private static final String SINK = "'name': 'function', 'function': {}, 'credentialsSecretName': 'function'";
     private static final String RETRIES = ", 'deadLetterUrl': 'http://function/letters', 'maximumRetryAttempts': ";

@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.simulation.workload.NewTable;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drills in which one region loses, deletes, restores or changes its replica of a global table. */
+@IntegrationTest
 class GlobalTableDrillsTest {
     private static final String TABLE = Region.TABLE;
 

@@ -9,6 +9,7 @@ import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults at the steps of splits and moves that random runs rarely hit. */
+@IntegrationTest
 class InterruptedPlacementTest {
     @TempDir
     Path directory;

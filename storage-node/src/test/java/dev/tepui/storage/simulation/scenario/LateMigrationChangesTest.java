@@ -10,6 +10,7 @@ import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedSource;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.workload.NewTable;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cuts a table with TTL over while the source's stream withholds its last records, and ends the migration. */
+@IntegrationTest
 class LateMigrationChangesTest {
     private static final String ADVICE_TO_END = "Remove spec.migration";
     private static final String REMOVAL = "null";

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that rejoins asks to be removed first, and a duplicate of that request can arrive after it has joined. */
+@IntegrationTest
 class LateRemovalTest {
     @ParameterizedTest
     @ValueSource(ints = {Replica.CATALOGUE, 0})

@@ -2,7 +2,6 @@ package dev.tepui.storage.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.message.MessageKind;
@@ -12,6 +11,8 @@ import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * provisioned capacity, an index and point-in-time recovery.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@IntegrationTest
 class ManyCellsTest {
     /** In smaller pools, a member polls all others for their free space. */
     private static final int SMALL_CELLS = 12;

@@ -6,12 +6,14 @@ import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member starts with the catalogue of its last flush, which may be of any age. */
+@IntegrationTest
 class RestartedMemberTest {
     @Test
     void shouldNotServeClientsBeforeItsCatalogueHasCaughtUp(@TempDir Path directory) {

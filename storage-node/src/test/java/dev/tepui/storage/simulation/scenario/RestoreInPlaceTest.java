@@ -9,6 +9,7 @@ import dev.tepui.storage.simulation.cluster.SinkHandler;
 import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.StreamReader;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a table in place and undoes that, under clients that never retry. */
+@IntegrationTest
 class RestoreInPlaceTest {
     private static final String TABLE = Region.TABLE;
 

@@ -14,6 +14,7 @@ import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The quotas, destinations and grants of two tenants, each of which has a table {@code orders}. */
+@IntegrationTest
 class SharedPoolTest {
     private static final String DENIED = "AccessDeniedException";
     private static final String NOT_ALLOWED = "has not allowed the destination";

@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.simulation.cluster.Setup;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a sink, and the table's other sinks, while its receiver is unavailable or rejects events. */
+@IntegrationTest
 class SinkOutageTest {
     private static final String SHOP = "'name': 'shop', 'url': 'http://shop/'";
     private static final String AUDIT = "'name': 'audit', 'url': 'http://audit/'";

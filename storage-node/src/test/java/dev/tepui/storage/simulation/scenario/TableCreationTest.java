@@ -6,12 +6,14 @@ import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of a table change follow each other without waiting for a periodic task. */
+@IntegrationTest
 class TableCreationTest {
     private static final int TABLES = 20;
     private static final String STREAM =

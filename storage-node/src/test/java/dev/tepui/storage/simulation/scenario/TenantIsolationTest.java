@@ -7,6 +7,7 @@ import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedAccount;
 import dev.tepui.storage.simulation.scenario.AccountResources.Request;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Sends every operation and every admin route of an account, beside two accounts whose resources have the same names.
  * The account must not read, change or learn of those resources, however it refers to them.
  */
+@IntegrationTest
 class TenantIsolationTest {
     private static final Setup SETUP = new Setup(1, Map.of("TEPUI_ARCHIVE_SECONDS", "1")).shared();
     private static final String NO_ACCOUNT = "333333333333";

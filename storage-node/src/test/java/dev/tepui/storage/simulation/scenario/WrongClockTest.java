@@ -10,6 +10,7 @@ import dev.tepui.storage.simulation.cluster.World;
 import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two members start while the third is down, and one of their clocks is days ahead. They cannot know which. */
+@IntegrationTest
 class WrongClockTest {
     private static final String TABLE = "orders";
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The changes that the random runs omit, because a pool with one copy does not survive their faults. */
+@IntegrationTest
 class ZoneChangesTest {
     private static final Setup TWO_CELLS = new Setup(1, 2, 4, PoolVersion.NEWEST, Map.of());
 

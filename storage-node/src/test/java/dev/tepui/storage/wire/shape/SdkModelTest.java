@@ -3,6 +3,7 @@ package dev.tepui.storage.wire.shape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.Api;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * equal to the installed SDK.
  */
 @Timeout(120)
+@IntegrationTest
 class SdkModelTest {
     private static final Path RESOURCES = Path.of("src/test/resources");
     private static final Set<String> OPERATIONS = Api.operations();

@@ -2,9 +2,9 @@ package dev.tepui.e2e.kube.api.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.e2e.SystemTest;
 import dev.tepui.e2e.kube.api.KubeApiServer;
 import dev.tepui.e2e.process.ExternalCommand;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** BatchGetItem and BatchWriteItem. */
 @Timeout(60)
+@IntegrationTest
 class BatchMethodsTest {
     private static final long GET = -697851100;
     private static final long WRITE = 116217951;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.testing.IntegrationTest;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** GetItem, Query and Scan. */
 @Timeout(60)
+@IntegrationTest
 class ReadMethodsTest {
     private static final long GET = 263244906;
     private static final long QUERY = -931250863;

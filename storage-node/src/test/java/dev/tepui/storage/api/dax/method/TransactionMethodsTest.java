@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.testing.IntegrationTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** TransactGetItems and TransactWriteItems. */
 @Timeout(60)
+@IntegrationTest
 class TransactionMethodsTest {
     private static final long GET = 1866287579;
     private static final long WRITE = -1160037738;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.dax.cbor.CborException;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.testing.IntegrationTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** PutItem, DeleteItem and UpdateItem. */
 @Timeout(60)
+@IntegrationTest
 class WriteMethodsTest {
     private static final long PUT = -2106490455;
     private static final long DELETE = 1013539361;

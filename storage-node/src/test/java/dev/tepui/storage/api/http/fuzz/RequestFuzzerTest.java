@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.api.http.RawConnection;
 import dev.tepui.storage.api.http.RawConnection.Response;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  * request would take longer than processing it.
  */
 @Independent
+@IntegrationTest
 class RequestFuzzerTest {
     private static final int REQUESTS =
             Integer.getInteger("fuzz.requests", Boolean.getBoolean(Slow.PROPERTY) ? 200_000 : 5_000);

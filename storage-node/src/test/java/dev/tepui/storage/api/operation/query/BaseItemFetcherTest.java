@@ -18,6 +18,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.capacity.TableCapacity;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@IntegrationTest
 class BaseItemFetcherTest {
     private static final Map<String, AttributeValue> END = Map.of("p", new AttributeValue.S("end"));
 

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.IntegrationTest;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Control-plane requests whose first attempt is executed after its retry, in a pool without an operator. */
 @Timeout(120)
+@IntegrationTest
 class LateAttemptsTest {
     private static final String ARN = "arn:aws:dynamodb:us-east-1:000000000000:table/orders";
     private static final String KEYS = "'AttributeDefinitions':[{'AttributeName':'pk','AttributeType':'S'}],"

@@ -26,6 +26,7 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Timeout;
  * Compares searches of indexes that span several groups with sorting all items. Apostrophes stand for double quotes.
  */
 @Timeout(60)
+@IntegrationTest
 class SearchVectorsTest {
     private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
     private static final int BATCH = 25;

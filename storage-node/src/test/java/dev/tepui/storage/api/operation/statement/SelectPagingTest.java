@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.operation.StatementText;
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pages of a SELECT that reads several partitions, and the tokens between them. */
 @Timeout(60)
+@IntegrationTest
 class SelectPagingTest {
     private static final int MEGABYTE = 1 << 20;
     private static final int BIG = 100_000;

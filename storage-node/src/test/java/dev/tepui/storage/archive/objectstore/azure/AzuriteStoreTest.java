@@ -2,8 +2,6 @@ package dev.tepui.storage.archive.objectstore.azure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.Ports;
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
@@ -11,6 +9,9 @@ import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
 import dev.tepui.storage.archive.objectstore.remote.ServerProcess;
 import dev.tepui.storage.archive.objectstore.remote.Timeouts;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Ports;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs against Azurite, Microsoft's emulator. Workload identity needs a process, and is in {@code EgressTest}. */
 @SystemTest
+@IntegrationTest
 class AzuriteStoreTest extends ObjectStoreContract {
     private static final String KEY = Base64.getEncoder().encodeToString(text("the key of the account"));
     private static final int PORT = Ports.allocate();

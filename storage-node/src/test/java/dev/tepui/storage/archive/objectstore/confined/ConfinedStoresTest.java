@@ -15,6 +15,7 @@ import dev.tepui.storage.archive.objectstore.encrypted.ObjectKeys;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolSecret;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three pools share the bucket {@code store}: this one, a plain one, and an encrypted one with another prefix. */
+@IntegrationTest
 class ConfinedStoresTest {
     private static final String OWN = "store/shop/default";
     private static final String BACKUPS = "holds the backups of a pool";

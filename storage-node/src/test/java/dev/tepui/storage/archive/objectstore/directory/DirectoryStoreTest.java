@@ -2,12 +2,13 @@ package dev.tepui.storage.archive.objectstore.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.process.SmallDisk;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@IntegrationTest
 class DirectoryStoreTest extends ObjectStoreContract {
     @TempDir
     private Path directory;

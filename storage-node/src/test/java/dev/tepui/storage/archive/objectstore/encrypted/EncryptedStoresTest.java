@@ -10,6 +10,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolSecret;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class EncryptedStoresTest {
     private static final String MARKER = "nobody-may-read-this";
     private static final String NAME = "pools/one/backups/b";

@@ -1,12 +1,12 @@
 package dev.tepui.storage.archive.objectstore.s3;
 
-import dev.tepui.storage.Ports;
 import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
 import dev.tepui.storage.archive.objectstore.remote.ServerProcess;
 import dev.tepui.storage.archive.objectstore.remote.Timeouts;
+import dev.tepui.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

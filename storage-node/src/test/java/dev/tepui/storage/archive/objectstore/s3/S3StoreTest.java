@@ -9,6 +9,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
 import dev.tepui.storage.archive.objectstore.remote.Timeouts;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@IntegrationTest
 class S3StoreTest extends ObjectStoreContract {
     private static final Timeouts SHORT =
             new Timeouts(Duration.ofMillis(500), Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofSeconds(1));

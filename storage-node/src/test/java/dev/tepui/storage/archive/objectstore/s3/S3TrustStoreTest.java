@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
 import dev.tepui.storage.archive.objectstore.remote.Timeouts;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a store whose certificate is not signed by a public CA. */
+@IntegrationTest
 class S3TrustStoreTest {
     private static final char[] PASSWORD = "changeit".toCharArray();
 

@@ -1,8 +1,8 @@
 package dev.tepui.storage.archive.objectstore.s3;
 
-import dev.tepui.storage.Ports;
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.archive.objectstore.remote.ServerProcess;
+import dev.tepui.testing.Ports;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

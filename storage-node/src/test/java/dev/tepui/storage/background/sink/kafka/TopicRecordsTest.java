@@ -11,9 +11,9 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Numbers;
 import dev.tepui.storage.model.table.SinkTarget.Kafka.Format;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
+import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares records with golden files, which have a key and a value per line. {@code -Dgolden.update=true} rewrites. */
+/** Compares records with golden files, which have a key and a value per line. */
 class TopicRecordsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/kafka");
     private static final long NOW = 1_764_000_001_000L;
@@ -93,10 +93,7 @@ class TopicRecordsTest {
         String actual = records.stream()
                 .map(record -> text(record.key()) + " " + text(record.value()) + "\n")
                 .collect(Collectors.joining());
-        if (Boolean.getBoolean("golden.update")) {
-            Files.writeString(GOLDEN.resolve(name), actual);
-        }
-        assertThat(actual).isEqualTo(Files.readString(GOLDEN.resolve(name)));
+        GoldenFile.assertMatches(GOLDEN.resolve(name), actual);
     }
 
     private static String text(Bytes bytesOrNull) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.table.SinkTarget.Kafka;
+import dev.tepui.testing.IntegrationTest;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the failures of the real producer that need no broker. */
+@IntegrationTest
 class TransactionalProducerTest {
     @Test
     void shouldReportAnInvalidCertificate() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A connection that breaks under load must not stall its own group for long, or any other group. */
 @Timeout(120)
+@IntegrationTest
 class BrokenConnectionsTest {
     private static final int GROUPS = 3;
     private static final int ROUNDS = RandomCases.of(12);

@@ -7,6 +7,7 @@ import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.group.store.DamagedFiles;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -35,6 +36,7 @@ import org.rocksdb.RocksIterator;
  */
 @Independent
 @Timeout(600)
+@IntegrationTest
 class DamagedLogTest {
     private static final int DAMAGES = Integer.getInteger("damages", RandomCases.of(60));
     private static final int WRITES = 80;

@@ -2,6 +2,7 @@ package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A new leader commits nothing until a quorum has its whole log, however long that is. */
 @Timeout(120)
+@IntegrationTest
 class FollowerBacklogTest {
     @Test
     void shouldCommitWithAFollowerThatLacksMoreEntriesThanFitInItsMemory(@TempDir Path directory) throws IOException {

@@ -18,6 +18,7 @@ import com.google.protobuf.Message;
 import dev.tepui.storage.group.consensus.Messenger.NotSentException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members whose address now belongs to a foreign node with groups of the same names. */
 @Timeout(120)
+@IntegrationTest
 class ForeignPeersTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

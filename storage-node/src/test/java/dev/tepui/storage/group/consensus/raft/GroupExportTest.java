@@ -21,6 +21,7 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.ExportedFile;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.testing.IntegrationTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * waits for it and does not purge its log.
  */
 @Timeout(10)
+@IntegrationTest
 class GroupExportTest {
     private static final int PIECE_BYTES = 128 << 10;
     private static final long RESERVE_BYTES = 1_000;

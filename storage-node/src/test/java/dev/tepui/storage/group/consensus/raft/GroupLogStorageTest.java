@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WALRecoveryMode;
 
 @Timeout(60)
+@IntegrationTest
 class GroupLogStorageTest {
     private static final String LONG = "long ".repeat(20_000);
 

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.raft.CombinedHeartbeat.Part;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A group whose heartbeats are combined with those of other groups behaves like any other. */
 @Timeout(180)
+@IntegrationTest
 class IdleGroupsTest {
     @TempDir
     Path directory;

@@ -13,6 +13,7 @@ import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.DamagedFiles;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Damaged entries and snapshot files of a real replica. Group 0 has most of the log. */
 @Independent
 @Timeout(120)
+@IntegrationTest
 class LogSalvageTest {
 
     private static final String VALUE = "x".repeat(5_000);

@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class MemberConnectorTest {
     /** Creates the connector of a member that runs nothing else. */
     static MemberConnector connector(PoolIdentity pool) {

@@ -8,6 +8,7 @@ import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests mTLS between members, from enabling it through CA rotation to disabling it. */
 @Timeout(240)
+@IntegrationTest
 class MembersWithCertificatesTest {
     private static final String[] HOSTS = {"127.0.10.1", "127.0.10.2", "127.0.10.3"};
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Independent
 @Timeout(120)
+@IntegrationTest
 class MembershipChangesTest {
 
     @Test

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
+import dev.tepui.testing.IntegrationTest;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests a connection to a member that neither reads nor responds. */
 @Timeout(60)
+@IntegrationTest
 class OutboundConnectionTest {
     private static final long NEVER = 3_600_000;
     private static final PingRequest PING =

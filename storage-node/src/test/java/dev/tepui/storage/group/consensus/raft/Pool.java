@@ -3,12 +3,12 @@ package dev.tepui.storage.group.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Ports;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.testing.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

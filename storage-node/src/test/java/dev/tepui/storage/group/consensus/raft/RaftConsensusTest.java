@@ -9,6 +9,7 @@ import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(240)
+@IntegrationTest
 class RaftConsensusTest {
     private static final long NEVER = Long.MAX_VALUE;
 

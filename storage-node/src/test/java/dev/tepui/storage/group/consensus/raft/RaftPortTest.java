@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.property.Seed;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Raft port with messages from other nodes and garbage from other clients. */
 @Timeout(180)
+@IntegrationTest
 class RaftPortTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The lease, and the work that must not block event loops or the Raft loop. */
 @Timeout(120)
+@IntegrationTest
 class RaftReplicaTest {
     private Pool pool;
 

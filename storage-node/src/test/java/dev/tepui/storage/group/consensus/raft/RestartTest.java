@@ -3,6 +3,7 @@ package dev.tepui.storage.group.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.raft.Pool.Member;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@IntegrationTest
 class RestartTest {
     @Test
     void shouldReplayOnlyWhatTheStoreLacks(@TempDir Path directory) throws IOException {

@@ -3,6 +3,7 @@ package dev.tepui.storage.group.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.raft.Pool.Member;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@IntegrationTest
 class SkippedEntryTest {
     @Test
     void shouldNotApplyASkippedEntryInAReplay(@TempDir Path directory) throws IOException {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.group.consensus.Consensus.Bootstrap;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the bootstrap of groups that a split creates from their parent's state. */
 @Timeout(120)
+@IntegrationTest
 class SplitGroupBootstrapTest {
     private static final int PARENT = 0;
     private static final int CHILD = 1;

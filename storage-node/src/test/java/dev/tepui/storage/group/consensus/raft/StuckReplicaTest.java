@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.raft.Pool.Member;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A replica whose applying waits for the disk, on the real engine. */
 @Timeout(120)
+@IntegrationTest
 class StuckReplicaTest {
     /** Enough to fill the last quarter of JRaft's apply queue, even if some commits share a message. */
     private static final int FURTHER_WRITES = 600;

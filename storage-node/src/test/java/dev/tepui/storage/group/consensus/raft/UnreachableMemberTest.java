@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import dev.tepui.storage.Ports;
 import dev.tepui.storage.group.consensus.Messenger;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member that drops connection requests, as a lost machine does, must not block its senders. */
 @Timeout(60)
+@IntegrationTest
 class UnreachableMemberTest {
     private static final int REQUESTS = 40;
 

@@ -27,6 +27,7 @@ import dev.tepui.storage.model.table.TableDefinition.ProjectionType;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.model.table.TableDefinition.Tag;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class CatalogueTransitionTest {
     private final MemoryStore store = new MemoryStore();
     private final Machines group = new Machines(new GroupStateMachine(Shard.CATALOGUE, store));

@@ -25,6 +25,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class ArchiveTransitionTest {
     private static final Shard SHARD = new Shard(0, 0, 0xFFFF);
     private static final Images NEW = new Images(false, true);

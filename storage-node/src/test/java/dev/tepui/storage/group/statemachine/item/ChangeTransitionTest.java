@@ -32,6 +32,7 @@ import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class ChangeTransitionTest {
     private static final Shard SHARD = new Shard(0, 0, 0xFFFF);
     private static final Images BOTH = new Images(true, true);

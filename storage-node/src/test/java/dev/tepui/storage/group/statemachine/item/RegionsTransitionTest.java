@@ -38,6 +38,7 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.model.region.VersioningSettings;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests table 1, which is replicated to another region. A request's time equals its log index unless the test specifies
  * one.
  */
+@IntegrationTest
 class RegionsTransitionTest {
     private static final GroupLayout LAYOUT = GroupLayout.of(1);
     private static final VersioningSettings STAMPING = new VersioningSettings(50, "here");

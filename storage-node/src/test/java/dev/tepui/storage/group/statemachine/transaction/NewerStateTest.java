@@ -31,6 +31,7 @@ import dev.tepui.storage.model.encoding.ExpiryCodec;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.encoding.TableCodec;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that commands, values and snapshots of a newer release are rejected with an error that names the version, and
  * that the state stays unchanged.
  */
+@IntegrationTest
 class NewerStateTest {
     private static final Shard SHARD = new Shard(1, 0, 100);
     private static final ItemKey KEY = Machines.key(1, 7, 1);

@@ -25,6 +25,7 @@ import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.encoding.TransactionLayout;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests one group's role in transactions. Group 1 is remote. */
+@IntegrationTest
 class TransactionTransitionTest {
     private static final UUID ID = new UUID(1, 1);
     private static final UUID OTHER_ID = new UUID(1, 2);

@@ -14,6 +14,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Removes one of two groups that have 8 MiB each, in files of 1 MiB. */
+@IntegrationTest
 class DiscardedReplicaTest {
     private static final long MIB = 1 << 20;
     private static final int HASHES = 2_048;

@@ -16,6 +16,7 @@ import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("counts the native handles of the whole process")
 @Timeout(60)
+@IntegrationTest
 class EncryptedStoreTest {
     private static final String MARKER = "nobody-may-read-this";
     private static final List<Family> WITH_VALUES_OF_USERS =

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Limits the flushes of a real store. */
+@IntegrationTest
 class RocksCompactionsTest {
     private static final int MEBIBYTE = 1 << 20;
 

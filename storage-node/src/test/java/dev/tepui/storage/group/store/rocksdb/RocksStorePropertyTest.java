@@ -14,6 +14,7 @@ import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.DirectoryTrees;
+import dev.tepui.testing.IntegrationTest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated("counts the native handles of the whole process")
 @Timeout(120)
+@IntegrationTest
 class RocksStorePropertyTest {
     private static final int RUNS = RandomCases.of(4);
     private static final int STEPS = 600;

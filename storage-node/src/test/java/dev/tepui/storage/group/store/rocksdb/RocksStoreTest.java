@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.storage.SystemTest;
 import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
@@ -12,6 +11,8 @@ import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.SystemTest;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("counts the native handles of the whole process")
 @Timeout(60)
+@IntegrationTest
 class RocksStoreTest {
     static final StoreLimits SMALL = new StoreLimits(8 << 20, 2 << 20, 0);
 

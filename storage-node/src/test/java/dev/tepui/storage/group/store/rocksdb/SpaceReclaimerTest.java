@@ -10,6 +10,7 @@ import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests space reclamation with two tables of 8 MiB each, in files of 1 MiB. Nothing is written after the deletions. */
+@IntegrationTest
 class SpaceReclaimerTest {
     private static final long MIB = 1 << 20;
     private static final long RESERVE = 16 * MIB;

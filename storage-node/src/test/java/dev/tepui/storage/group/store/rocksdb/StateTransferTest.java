@@ -9,6 +9,7 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an export and an import need from their volumes. */
+@IntegrationTest
 class StateTransferTest {
     private static final int ITEMS = 24_000;
     private static final long FILE_BYTES = 1 << 20;

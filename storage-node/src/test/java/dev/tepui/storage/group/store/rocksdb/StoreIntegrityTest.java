@@ -18,6 +18,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@IntegrationTest
 class StoreIntegrityTest {
 
     private static final int ITEMS = 200;

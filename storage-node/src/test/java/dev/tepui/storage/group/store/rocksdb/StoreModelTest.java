@@ -3,9 +3,10 @@ package dev.tepui.storage.group.store.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.Slow;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
 import dev.tepui.storage.node.MemoryBudget;
+import dev.tepui.testing.IntegrationTest;
+import dev.tepui.testing.Slow;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.rocksdb.WriteOptions;
  * UUID, values do not compress, and there is no page cache. docs/sizing.md quotes the printed figures.
  */
 @Slow
+@IntegrationTest
 class StoreModelTest {
     private static final int KEY_BYTES = 44;
     private static final int MEMTABLE_ENTRY_BYTES = KEY_BYTES + 26;

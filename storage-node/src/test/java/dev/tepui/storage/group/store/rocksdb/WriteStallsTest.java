@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.group.store.WriteStalls;
+import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@IntegrationTest
 class WriteStallsTest {
     @Test
     void shouldCountTheTimeThatWritesWaitForFlushes(@TempDir Path directory) {

@@ -1,4 +1,4 @@
-package dev.tepui.e2e.process;
+package dev.tepui.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

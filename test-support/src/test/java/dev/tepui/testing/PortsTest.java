@@ -1,4 +1,4 @@
-package dev.tepui.storage;
+package dev.tepui.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

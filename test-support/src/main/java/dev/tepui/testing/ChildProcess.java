@@ -1,4 +1,4 @@
-package dev.tepui.e2e.process;
+package dev.tepui.testing;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.tepui.storage;
+package dev.tepui.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,7 @@ import java.util.List;
  * lie below the ephemeral range, and no other process that uses this class gets them until this JVM exits. Thread-safe.
  */
 public final class Ports {
-    private static final int FIRST = 20_000;
+    private static final int FIRST = 10_000;
     private static final int COUNT = 10_000;
 
     /** A UDP socket reserves the TCP port of the same number, also while the server is stopped. */

@@ -1,4 +1,4 @@
-package dev.tepui.storage;
+package dev.tepui.testing;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

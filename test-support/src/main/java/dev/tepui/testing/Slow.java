@@ -1,4 +1,4 @@
-package dev.tepui.junit;
+package dev.tepui.testing;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
 @EnabledIfSystemProperty(named = Slow.PROPERTY, matches = "true", disabledReason = "Slow test")
-@interface Slow {
+public @interface Slow {
     /** The system property that enables slow tests. */
     String PROPERTY = "tepui.slow";
 }

@@ -1,4 +1,4 @@
-package dev.tepui.e2e.project;
+package dev.tepui.testing;
 
 import java.io.IOException;
 import java.io.Reader;
